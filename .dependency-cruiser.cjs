@@ -20,7 +20,7 @@ const forHosts = [
 ]
 
 /**
- * Within that order, each folder or entry file lists the folders it may import. All of them may import `shared/`, which
+ * The folders that each folder or entry file may import, within the layer order. All of them may import `shared/`, which
  * imports nothing else. Tests may import anything, and nothing may import a test.
  */
 const mayImport = {
@@ -142,7 +142,7 @@ const mayImport = {
   'renderer/declared': ['renderer/stores', 'renderer/ui'],
   'renderer/features': [
     'renderer/declared',
-    // Only a feature's `gallery.ts` may import this, which a rule below enforces.
+    // A rule below ensures that only a feature's `gallery.ts` imports the gallery.
     'renderer/gallery',
     'renderer/sale',
     'renderer/seat-map',
@@ -199,8 +199,8 @@ const capabilityOrder = {
 /** Packages that only the listed modules may import. */
 const packageHomes = {
   electron: ['electron/main.ts', 'electron/preload.ts', 'electron/hosts/desktop'],
-  // Benchmarks compare our client with plain etcd3. The chaos test uses it for its independent watch and for faults that
-  // need admin calls. Tests use it to create etcd users, which the application never does.
+  // Benchmarks compare our client with plain etcd3. The chaos test uses etcd3 for its independent watch and for faults
+  // that need admin calls. Tests use it to create etcd users, which the application never does.
   etcd3: ['electron/cluster/etcd', 'electron/tools/bench', 'electron/tools/chaos', 'electron/tools/testing'],
   // One benchmark duplicates sales until its reporting database holds millions of tickets. The store has no API for that.
   '@duckdb': ['electron/data/warehouse', 'electron/tools/bench'],
@@ -243,7 +243,7 @@ const rows = Object.entries(mayImport).map(([layer, allowed]) => ({
   },
 }))
 
-/** A service's `index.ts` is its public API. A feature's is in the initial bundle, so it must not export screens. */
+/** A service's `index.ts` is its public API. A feature's `index.ts` is in the initial bundle, so it must not export screens. */
 const entryPoints = { 'electron/services': 'index\\.ts$', 'renderer/features': '' }
 
 const capabilityRules = Object.entries(capabilityOrder).flatMap(([home, names]) => [

@@ -4,8 +4,8 @@ import { applicationId } from './electron/platform/installation'
 
 /**
  * Packaging settings for the desktop application, used by `npm run package` (electron/tools/packaging/desktop.ts). The
- * page and the main process are bundled, so the only other files packed are those that the main process loads at run
- * time: the `dependencies` in package.json.
+ * page and the main process are bundled. Apart from the bundles, the package contains only what the main process loads at
+ * run time: the `dependencies` in package.json.
  */
 const configuration: Configuration = {
   appId: applicationId,
@@ -21,7 +21,7 @@ const configuration: Configuration = {
     // Printed documents use only the wght-normal font files.
     '!node_modules/@fontsource-variable/*/files/*-{italic,opsz-normal,standard-normal,wdth-normal}.woff2',
   ],
-  // The operating system loads native libraries and the icon, and cannot read them from an archive.
+  // The operating system loads the native libraries and the icon itself, and cannot read them from an archive.
   asarUnpack: [
     'out/main/**/*.png',
     'node_modules/@duckdb/node-bindings*/**/*',
@@ -34,7 +34,8 @@ const configuration: Configuration = {
   npmRebuild: false,
   publish: null,
   electronFuses: {
-    // The embedded etcd's supervisor is this same executable run as Node, because it has to outlive a killed application.
+    // The embedded etcd's supervisor has to survive if the application is killed, so it runs this same executable as
+    // Node.
     runAsNode: true,
     enableCookieEncryption: true,
     enableNodeOptionsEnvironmentVariable: false,

@@ -18,10 +18,10 @@ const page = pageConfig()
 export default defineConfig({
   main: {
     plugins: [leanHttp()],
-    // electron-vite never copies files from this folder. It defaults to resources/, which contains an icon that the
-    // packages need.
+    // Name an unused folder, because electron-vite never copies files from `publicDir`. The default is resources/, which
+    // contains an icon that the packages need.
     publicDir: 'out/unused',
-    // fflate's build for Node declares `require`, which collides with the one that electron-vite adds to a chunk.
+    // fflate's Node build declares `require`, which collides with the `require` that electron-vite adds to a chunk.
     resolve: { alias: [{ find: /^fflate$/, replacement: 'fflate/browser' }] },
     build: {
       // electron-vite targets Electron's own Node version, but the browser host and the tests also run on Node 20.
@@ -61,7 +61,7 @@ export default defineConfig({
     build: {
       target: 'chrome130',
       minify: true,
-      // In kB. `initialScriptLimit` guards the size that matters.
+      // In kB. The size that matters is checked by `initialScriptLimit`.
       chunkSizeWarningLimit: 1_000,
       rollupOptions: {
         input: resolve(root, 'renderer/index.html'),

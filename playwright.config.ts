@@ -6,7 +6,7 @@ process.env.TICKETCD_SERVE_AT = '127.0.0.1'
 
 const gallery = '**/looks/*.spec.ts'
 
-/** The `npm test` and `npm run test:long` scripts set the tier, and the host that runs most of it. */
+/** The `npm test` and `npm run test:long` scripts set the tier, and choose which host runs most of its tests. */
 const { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost } = process.env
 
 const isSecond = (host: HostKind) => (firstHost ?? host) !== host
@@ -31,7 +31,7 @@ export default defineConfig({
   expect: {
     timeout: 30_000,
     toHaveScreenshot: {
-      // Each platform renders text differently, so each has its own screenshots, if any were recorded there.
+      // Each platform renders text differently, so screenshots are stored per platform. A platform may have none.
       pathTemplate: '{testDir}/looks/{platform}/{arg}{ext}',
       animations: 'disabled',
       // A figure that updates every second covers 0.04% of a window, whereas making a button four pixels taller changes

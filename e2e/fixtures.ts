@@ -33,7 +33,7 @@ interface WorkerFixtures {
   demoFolder: FilledFolder
 }
 
-/** The worker's `till`, once a spec has asked for it. */
+/** The worker's `till`, set when a spec first asks for it. */
 let shared: TillDriver | undefined
 
 export const test = base.extend<TestFixtures, WorkerFixtures>({

@@ -1,8 +1,8 @@
 import type { TestDetails } from '@playwright/test'
 
 /**
- * The tags that control when and where a test runs. An untagged test runs in Electron under `npm run test:long`. `npm run
- * soak` runs every test in both hosts.
+ * The tags that control when and where a test runs. An untagged test runs in Electron as part of `npm run test:long`. The
+ * command `npm run soak` runs every test in both hosts.
  */
 const tags = {
   journey: '@journey',
@@ -43,11 +43,14 @@ export function outsideTier(tier: string | undefined, isSecondHost = false): Reg
   if (tier === 'quick') return [lacking(tags.quick)]
   if (tier === 'journeys') return [lacking(tags.journey)]
   if (tier !== 'long') return []
-  // The quick tier has run the main journeys, but only in the first host.
+  // The quick tier has already run the main journeys, but only in the first host.
   return isSecondHost ? [having(tags.soak)] : [having(tags.soak), having(tags.quick)]
 }
 
-/** The tests that a host skips. A second host runs only the tests that the first cannot run, plus those tagged for both. */
+/**
+ * The tests that a host skips. A second host runs only the tests that the first host cannot run, and those tagged for
+ * both hosts.
+ */
 export function outsideHost(host: HostKind, isSecond: boolean): RegExp[] {
   const ofTheOther = having(tags.only[host === 'desktop' ? 'browser' : 'desktop'])
   return isSecond ? [ofTheOther, lacking(tags.only[host], tags.bothHosts)] : [ofTheOther]

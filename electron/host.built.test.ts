@@ -137,7 +137,7 @@ describe('the browser host', () => {
     expect(otherUrl).toBe(url)
     const { code } = await Promise.race([one.ended, other.ended])
     expect(code).toBe(0)
-    // One host is still running, and both printed its address.
+    // One host is still running, and both launches printed its address.
     expect((await fetch(url)).status).toBe(200)
   })
 

@@ -70,7 +70,10 @@ async function showRunning(flags: Flags, { address, pid }: RunRecord): Promise<v
   onUsersQuit(closeWindows)
 }
 
-/** Opens the first window and handles the page's links, printing and downloads. @returns a function that opens another */
+/**
+ * Opens the first window and handles the page's links, printing and downloads.
+ * @returns a function that opens another window
+ */
 function showPage(url: string, isOurs: (url: string) => boolean, flags: Flags, log: Log): () => void {
   const { dataDir, window: isKiosk } = flags
   const { defaultSession } = session

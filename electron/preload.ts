@@ -26,12 +26,12 @@ contextBridge.executeInMainWorld({
   ],
 })
 
-// A window opened on a running browser host connects to its terminal as a browser does.
+// A window that is opened on a running browser host connects to the terminal in the same way as a browser.
 if (window.location.protocol === 'app:')
   contextBridge.exposeInMainWorld('ticketcd', {
     /** The reply is a `ticketcd:port` message to the window, carrying one MessagePort. */
     requestPort: () => ipcRenderer.send('ticketcd:request-port'),
-    /** Returns the page as a PDF, as it would be printed. Undefined on failure, which the user has already been shown. */
+    /** Returns the page as a PDF, as it would be printed. On failure, the user is shown the error and the result is undefined. */
     pageAsPdf: () => ipcRenderer.invoke('ticketcd:page-as-pdf'),
     /** Shows the system's picker. Returns the chosen path, or undefined if the user cancels. */
     pickPath: (request: unknown) => ipcRenderer.invoke('ticketcd:pick-path', request),

@@ -12,7 +12,8 @@ const root = document.getElementById('root')
 if (!root) throw new Error('phone.html has no #root')
 
 applyTheme()
-// The night's code is in the URL fragment. Changing the fragment does not reload the page, so reload explicitly.
+// The access code for the night is in the URL fragment. Changing the fragment does not reload the page, so reload
+// explicitly.
 connectBy(overWebSocket(rpcAddress(location.hash.slice(1).toLowerCase())))
 window.addEventListener('hashchange', () => location.reload())
 startConnection(async () => {})

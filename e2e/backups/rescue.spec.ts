@@ -139,7 +139,7 @@ test(
       await expect(page.getByText(known)).toBeHidden()
       await page.getByLabel('Note', { exact: true }).fill('Closed before, on paper')
       await page.keyboard.press('Alt+z')
-      // Once above the report and once in it.
+      // The note appears twice: above the report and inside it.
       await expect(note).toHaveCount(2)
       await open('Reports')
       await open('The day')

@@ -12,8 +12,8 @@ import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 /**
- * The conflicts that a till reconnecting late would report: a gift card sale of this order's seat plus one more, a note
- * on this order, and a settlement.
+ * The conflicts that a till would report if it reconnected late: a gift card sale of this order's seat and one other
+ * seat, a note on this order, and a settlement.
  */
 function lossesBeside(order: Order, slotsFurther: number) {
   const { terminalId, startedAt: at, seller: by } = order
@@ -135,7 +135,7 @@ test(
     await press('T09-000001', 'Discard…')
     await expect(entry('T09-000001')).toContainText('This will unlock 1 seat and gift card GIFT-25.')
     await expectAccessible(page)
-    // Enter answers No.
+    // Pressing Enter answers "No".
     await page.keyboard.press('Enter')
     for (const name of ['T09-000001', 'Settlement 7']) {
       await press(name, 'Discard…')

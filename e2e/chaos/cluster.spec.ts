@@ -5,7 +5,7 @@ import { expect, test } from '../fixtures'
 import { inSoak, mainJourney } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
-// This file gets its own worker. Its name sorts first so that it does not end up running alone at the end.
+// This file gets its own worker. Its name sorts first, so that it is not left running alone after all the others.
 test.use({ nodes: 3 })
 
 test(

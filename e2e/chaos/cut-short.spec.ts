@@ -131,7 +131,7 @@ test(
     const page = await first.openWindow()
     await new SignInPage(page).ready()
     await first.kill()
-    // The restarted till's first response references a newer build's script.
+    // The first response from the restarted till refers to a script from a newer build.
     let isNewer = true
     await page.route(
       url => url.pathname === '/',

@@ -5,7 +5,7 @@ import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { journey } from '../hosts'
 
-const event = 'Night Freight' // an adult is €16, a child €8
+const event = 'Night Freight' // adult €16, child €8
 const yesterday = () => new Date(tillsNow() - 86_400_000).toISOString()
 const tomorrow = () => new Date(tillsNow() + 86_400_000).toISOString()
 

@@ -27,7 +27,7 @@ test(
 
     await test.step('a merchandise-only basket survives a reload and is paid for in cash', async () => {
       await go('/counter')
-      await counter.openEvent('Night Freight') // an adult is €16
+      await counter.openEvent('Night Freight') // adult €16
       await press('3', 'Alt+a', '1', 'Shift+Backspace', 'Alt+a', 'Alt+g', '5', '0', 'Enter')
       await counter.expectTotal('€59.00')
       await page.reload()

@@ -71,7 +71,7 @@ test(
 
     await test.step('a manager views her data and erases her record', async () => {
       const office = await till.openWindow()
-      // Navigate before signing in, because the counter then opens tonight's performance and may replace the URL.
+      // Navigate before signing in. After sign-in, the counter opens tonight's performance and may replace the URL.
       await office.evaluate(`location.hash = '${new URL(page.url()).hash}/export'`)
       await new SignInPage(office).signInAs('manager')
       await expect(office.getByRole('article')).toContainText(number)

@@ -40,7 +40,7 @@ test(
       await Promise.all([second.page.waitForEvent('close'), closeWindow(second.page)])
     })
 
-    // Quit prompts before closing anything. Enter answers the prompt and does not sell the basket behind it.
+    // Quitting asks for confirmation first. Enter answers the prompt and does not sell the basket behind it.
     const other = await till.openWindow()
     await new SignInPage(other).ready()
     // Either window may be the last to close.
@@ -168,7 +168,7 @@ test(
     await expect(notes).toHaveValue('Likes the aisle')
     await notes.fill('')
 
-    // A form that does not save drafts also prompts, as long as it is visible.
+    // A visible form that does not save drafts also triggers the prompt.
     await page.evaluate('location.hash = "/customers"')
     await page.getByLabel('Name, email or phone').fill('')
     await page.keyboard.press('Alt+n')
@@ -233,7 +233,7 @@ test(
     await using line = await brokenLine(till.endpoints)
     const own = await startTill({ endpoints: [line.proxy.address] })
     const counter = await openCounter(own)
-    // Playwright abandons a page whose process has died, so read and type into the window from the main process.
+    // Playwright abandons a page whose process has died, so use the main process to read the window and type into it.
     const window = await windowOf(appOf(counter.page), counter.page)
     const shown = () =>
       window(({ webContents }) =>

@@ -35,7 +35,7 @@ test(
       await expect(field).toHaveValue(path ?? /backups$/)
     }
 
-    // The picker opens at the current folder, and cancelling leaves it unchanged.
+    // The picker opens at the current folder. Cancelling the picker leaves the folder unchanged.
     await pick('Folder', /^openDirectory .*backups$/)
     await pick('Folder', /^openDirectory/, folder)
     await page.keyboard.press('Enter')

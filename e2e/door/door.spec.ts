@@ -16,7 +16,7 @@ import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
-/** The paid orders of adult tickets for a performance, with the codes that this till would print. */
+/** A performance's paid orders for adult tickets, with the codes that this till would print. */
 async function partiesAt({ endpoints, dataDir }: TillDriver, eventId: string) {
   const kept = keptIn(dataDir)
   const signer = createSigner((await kept.terminalId.read()) ?? '', (await kept.ticketKey.read()) ?? '')

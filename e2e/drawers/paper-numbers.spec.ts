@@ -13,7 +13,7 @@ test(
     const till = await startTill({ demo: true, nodes: 1 })
     const { page } = await openCounter(till)
     const keys = connectTo(till.endpoints)
-    // The state that a restore leaves for a till that is switched off.
+    // The state that a restore leaves behind for a switched-off till.
     const absent = {
       terminalId: 'T09',
       name: 'Foyer',

@@ -9,8 +9,8 @@ const colourRules = ['color-contrast', 'link-in-text-block']
  * Expects the page to pass all axe rules. Also checks the dark theme for main screens, and for every screen in the soak
  * test.
  *
- * The page has no frames, so axe runs in the page itself (its other mode opens a second page for each run). It reports
- * only violations, because describing the passes takes longer than finding the violations.
+ * The page has no frames, so axe runs in the page itself (its other mode opens a second page for each run). Only
+ * violations are reported, because describing the passed rules takes longer than finding the violations.
  */
 export async function expectAccessible(page: Page, { isMain = false } = {}): Promise<void> {
   const inBothThemes = isMain || soaking
@@ -33,7 +33,7 @@ async function axeIn(page: Page): Promise<AxeBuilder> {
   return new AxeBuilder({ page, ...(isThere && { axeSource: ';' }) })
 }
 
-/** Waits for transitions (a theme change, a button being enabled), so that intermediate colours are not checked. */
+/** Waits for transitions to finish (such as a theme change), so that intermediate colours are not checked. */
 async function coloursArrived(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const transitions = document.getAnimations().filter(animation => animation instanceof CSSTransition)

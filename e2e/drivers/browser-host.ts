@@ -11,7 +11,7 @@ const ownScript = join(import.meta.dirname, '..', '..', 'out', 'main', 'host.js'
 const installed = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome']
 const headlessShell = '/usr/bin/chromium-headless-shell'
 
-/** Chromium loads internal pages for each window, such as the address bar's. They cost nearly as much as our own page. */
+/** Chromium loads internal pages for each window, for example for the address bar. They cost nearly as much as our page. */
 const offForSpeed = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
@@ -41,12 +41,12 @@ const offByPlaywright = [
   'msEdgeUpdateLaunchServicesPreferredVersion',
 ]
 
-/** Launches the system's Chromium, or Playwright's download if none is installed. */
+/** Launches the system's Chromium if it is installed, and otherwise the one that Playwright downloaded. */
 export const launchBrowser = (): Promise<Browser> => launchFirstOf(installed)
 
 /**
- * Like `launchBrowser`, but prefers Chromium's headless shell. It is the same engine without the browser UI, and opens a
- * page with two thirds of the work. Measurements use the full browser, as real users do.
+ * Like `launchBrowser`, but prefers Chromium's headless shell. This is the same engine without the browser UI, and it
+ * needs a third less work to open a page. Measurements use the full browser, as real users do.
  */
 export const launchLightBrowser = (): Promise<Browser> => launchFirstOf([headlessShell, ...installed])
 

@@ -11,8 +11,9 @@ function lastEveningMs(): number {
 }
 
 /**
- * Added to the test tills' clocks so that every run starts at the same time of day: two hours before "Night Freight", and
- * well away from midnight. It is never positive, because TLS validates the tills' certificates against the real clock.
+ * The offset added to the test tills' clocks so that every run starts at the same time of day: two hours before "Night
+ * Freight", and well away from midnight. The offset is never positive, because TLS validates the tills' certificates
+ * against the real clock.
  */
 export const eveningShiftMs = lastEveningMs() - Date.now()
 

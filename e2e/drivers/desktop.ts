@@ -9,7 +9,7 @@ import { flagsOf, type TillDriver, type TillDriverOptions, usualViewport } from 
 
 const project = join(import.meta.dirname, '..', '..')
 
-/** A till in Electron. */
+/** A till running in Electron. */
 export interface DesktopTill extends TillDriver {
   readonly app: ElectronApplication
 }
@@ -35,7 +35,7 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
       project,
       ...flagsOf(dataDir, options),
     ],
-    // Otherwise Playwright disables the sandbox for every user.
+    // Without this option, Playwright disables the sandbox for every user.
     chromiumSandbox: true,
     env: { ...process.env, LANGUAGE: 'en_GB', ...options.env },
   })
@@ -85,7 +85,8 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
     },
     async stop() {
       if (main.exitCode === null && main.signalCode === null) {
-        // Playwright quits the way a user does, so the till would prompt first. The process may exit before it responds.
+        // Playwright quits as a user does, so without this event the till would prompt. The process may exit before
+        // responding.
         await inMain(app, ({ powerMonitor }) => void powerMonitor.emit('shutdown')).catch(() => {})
         await app.close()
       }

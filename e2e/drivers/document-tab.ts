@@ -5,7 +5,7 @@ import { desktopOf } from './desktop'
 import { inMain } from './in-main'
 import { fileAt, type SavedFile, savedFile, testFolder } from './saved-file'
 
-/** Expects `act` to open a document: in a new tab, or on the desktop in the system's viewer. */
+/** Expects `act` to open a document, either in a new tab or (on the desktop) in the system's viewer. */
 export async function expectDocumentTab(page: Page, act: () => Promise<unknown>): Promise<void> {
   if (desktopOf(page)) return void (await shownDocument(page, act))
   let downloaded: string | undefined
@@ -16,7 +16,10 @@ export async function expectDocumentTab(page: Page, act: () => Promise<unknown>)
   await tab.close()
 }
 
-/** The PDF that `act` opens. In a browser the new tab is blocked, so that the page downloads the document with its file name. */
+/**
+ * Returns the PDF that `act` opens. In a browser, this blocks the new tab so that the page downloads the document under
+ * its file name.
+ */
 export async function shownDocument(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
   const app = desktopOf(page)
   const document = await (app ? handedToViewer(app, act) : withoutTab(page, act))

@@ -5,7 +5,7 @@ import { keyspace } from '../../electron/data/keyspace/index'
 import { connectTo } from './cluster'
 import type { TillDriver } from './till'
 
-/** Lets a test edit the event on a counter's screen as a manager would, and restore it afterwards. */
+/** Lets a test edit the event that a counter is showing, as a manager would, and restore the event afterwards. */
 export async function editEvent(till: TillDriver, page: Page) {
   const keys = connectTo(till.endpoints)
   const eventId = decodeURIComponent(new URL(page.url()).hash.split('/').at(-1) ?? '')

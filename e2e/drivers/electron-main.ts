@@ -36,7 +36,7 @@ export async function systemDialogs(app: ElectronApplication) {
   const saying = () => open(open => open.map(({ says }) => says))
   return {
     saying,
-    /** Waits for a dialog with this text, then presses a button or chooses a path. Without a choice, it cancels a picker. */
+    /** Waits for a dialog with this text, then presses a button or chooses a path. Cancels a picker if `choice` is omitted. */
     async answer(says: RegExp, choice?: string) {
       await expect.poll(saying).toEqual([expect.stringMatching(says)])
       await open((open, choice) => void setTimeout(open.splice(0)[0]?.answer ?? String, 0, choice), choice)
@@ -57,9 +57,9 @@ export const chooseInMenu = (app: ElectronApplication, label: string): Promise<v
     label,
   )
 
-/** Closes the page's window as its close button would. `page.close()` would give the page no chance to prevent it. */
+/** Closes the page's window as its close button would. `page.close()` would not let the page prevent the window from closing. */
 export async function closeWindow(page: Page): Promise<void> {
-  // Otherwise Playwright, rather than the application, handles the page's unload prompt.
+  // Without this listener, Playwright would handle the page's unload prompt instead of the application.
   page.on('dialog', () => {})
   const window = await windowOf(appOf(page), page)
   await window(window => void setTimeout(() => window.close()))

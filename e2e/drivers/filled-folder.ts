@@ -13,7 +13,7 @@ import { type DataDir, temporaryDataDir } from './till'
  * path.
  */
 export interface FilledFolder {
-  /** A fresh copy, or undefined while the previous one is in use. */
+  /** Returns a fresh copy, or undefined while the previous copy is in use. */
   lend(): Promise<DataDir | undefined>
   remove(): Promise<void>
 }
@@ -60,7 +60,7 @@ export function filledFolder(fill: (dataDir: string) => Promise<void>): FilledFo
 /** Listens on the ports so that no other worker's cluster picks them. @returns a function that releases them */
 async function hold(ports: number[]): Promise<() => Promise<void>> {
   const servers = ports.map(port => createServer(socket => socket.destroy()).listen(port, loopback))
-  // A killed till's node may still hold a port. That port will be free again by the next copy.
+  // A killed till's node may still hold a port, but will have released it before the next copy is made.
   await Promise.allSettled(servers.map(server => once(server, 'listening')))
   return async () => {
     for (const server of servers.splice(0)) await new Promise(resolve => server.close(resolve))

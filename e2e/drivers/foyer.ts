@@ -10,7 +10,7 @@ import type { TillDriver } from './till'
 export type FoyerDriver = Awaited<ReturnType<typeof fitOut>>
 
 /**
- * Gives a till a printer and a card terminal, which take effect at its next start.
+ * Gives a till a printer and a card terminal, which it uses from its next start.
  * @param edits changes to apply to performances, keyed by name
  */
 export async function fitOut(till: TillDriver, edits: Record<string, (event: Event) => Partial<Event>>) {

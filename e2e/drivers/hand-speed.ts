@@ -10,8 +10,8 @@ export function atHandSpeed(page: Page): Page {
   const type = keyboard.type.bind(keyboard)
   let last = ''
   keyboard.press = async (key, options) => {
-    // The till treats an Enter straight after these keys as accidental, and a spec does not pause to read. Use
-    // `pressTwice` to test that case.
+    // The till treats an Enter straight after these keys as accidental. A spec does not pause to read the screen, so
+    // press Shift in between. Use `pressTwice` to test an accidental Enter.
     if (key === 'Enter' && ['Enter', 'F9'].includes(last)) await press('Shift')
     last = key
     await press(key, options)

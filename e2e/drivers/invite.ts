@@ -4,8 +4,8 @@ import { secondLine } from './second-line'
 import type { TillDriver } from './till'
 
 /**
- * Opens an invitation on 127.0.0.1 (an option the page does not offer), so that nothing is sent over the network.
- * @returns the code shown on the open tills page
+ * Opens an invitation on 127.0.0.1 (an option that the page does not offer), so that nothing is sent over the network.
+ * @returns the code shown on the Tills page, which is open
  */
 export async function inviteOnLoopback(
   till: TillDriver,

@@ -12,7 +12,7 @@ export interface SavedFile {
   bytes: Buffer
 }
 
-/** The file that `act` saves. On the desktop, accepts the name suggested by the save dialog. */
+/** Returns the file that `act` saves. On the desktop, accepts the name that the save dialog suggests. */
 export async function savedFile(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
   const app = desktopOf(page)
   if (app) return fileAt(await savedOnDesktop(app, act))

@@ -4,13 +4,13 @@ import { keysOf, type Scanner, type ScannerKey } from '#shared/testing/scanner'
 
 /** The gap between a barcode scanner's keystrokes. */
 const gapMs = 3
-/** The soonest that a person can press a key after the beep. */
+/** The shortest time in which a person can press a key after the beep. */
 const beepMs = 60
 
 /**
- * Types a code as a barcode scanner does, followed by Enter by default. Sends all keys together, each with its own
- * timestamp, because on a busy machine awaiting each key would be slow enough to look like human typing. With `lateMs`,
- * every key after the first is delayed by that much, as happens on a busy computer.
+ * Types a code as a barcode scanner does, followed by Enter by default. All keys are sent together, each with its own
+ * timestamp, because awaiting each key on a busy machine would be slow enough to look like human typing. `lateMs` delays
+ * every key after the first, as a busy computer does.
  */
 export async function scan(
   page: Page,

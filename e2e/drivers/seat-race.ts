@@ -2,7 +2,7 @@ import type { CounterPage } from '../pages/counter-page'
 import type { brokenLine } from './broken-line'
 
 /**
- * Two windows click the same seat in the row they both show. The loser's request is delayed until the winner has the
+ * Clicks the same seat in two windows that show the same row. The loser's request is delayed until the winner has the
  * seat. The delay must be short, because a request that misses the write deadline has an unknown outcome.
  */
 export async function raceForSeat(

@@ -7,8 +7,8 @@ import { openWindow, type TestWindow } from '../../electron/tools/testing/window
 import type { TillDriver } from './till'
 
 /**
- * An extra connection, with its own session, to the till that shows `page`. Specs use it to bypass the UI. On the desktop
- * it is routed through the page, and closes when the page reloads.
+ * An extra connection, with its own session, to the till that shows `page`. Specs use it to bypass the UI. On the
+ * desktop, the connection is routed through the page and closes when the page reloads.
  */
 export async function secondLine(till: TillDriver, page: Page): Promise<TestWindow> {
   const address = (await readRunning(till.dataDir))?.address

@@ -5,20 +5,19 @@ import type { Page } from '@playwright/test'
 
 export const usualViewport = { width: 1280, height: 720 }
 
-/** A window's size and input device. */
 export interface TillWindowOptions {
   viewport?: { width: number; height: number }
   /** Browser host only: emulates a touch screen. */
   hasTouch?: boolean
 }
 
-/** One terminal with its windows, whichever host it runs in. */
+/** One terminal and its windows, in either host. */
 export interface TillDriver {
   readonly dataDir: string
   readonly endpoints: string[]
   readonly pid: number
   openWindow(options?: TillWindowOptions): Promise<Page>
-  /** Closes its windows and clears their storage. The till keeps running. */
+  /** Closes the till's windows and clears their storage. The till keeps running. */
   closeWindows(): Promise<void>
   /** Stops the till as a user would. */
   stop(): Promise<void>
@@ -32,12 +31,12 @@ export interface TillDriverOptions {
   demo?: boolean
   /** Runs the till as a kiosk. */
   isWindow?: boolean
-  /** The data folder of an earlier till, to restart that till. */
+  /** To restart an earlier till, pass its data folder. */
   dataDir?: string
   nodes?: 1 | 3 | 5
   /** If the nodes fail to start, the till opens a window and asks the user what to do. */
   isAttended?: boolean
-  /** The till's wall clock starts at this instant, and its windows' clocks are fixed at it. */
+  /** The instant at which the till's wall clock starts. The clocks in its windows are frozen at this instant. */
   now?: string
   /** Added to the clocks of the till and its windows, unless `now` is given. */
   clockShiftMs?: number
@@ -45,7 +44,7 @@ export interface TillDriverOptions {
   endsWithLastWindow?: boolean
   /** Added to the till's environment. */
   env?: Record<string, string>
-  /** The browser host's built script, to start a different build. */
+  /** The path of the browser host's built script. Set it to start a different build. */
   hostScript?: string | undefined
 }
 
@@ -60,7 +59,6 @@ export function flagsOf(dataDir: string, { endpoints, demo, isWindow, nodes }: T
   ]
 }
 
-/** A data folder and a function to remove it. */
 export interface DataDir {
   dataDir: string
   remove(): Promise<void>

@@ -9,7 +9,7 @@ test(
   journey,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1 })
-    // A venue that has had a till on an earlier release does not upgrade its data format automatically.
+    // A venue does not upgrade its data format automatically if any of its tills has run an earlier release.
     const keys = connectTo(till.endpoints)
     await enrolOlderTill(keys).finally(() => keys.close())
     const page = await till.openWindow()

@@ -109,7 +109,7 @@ function areaOf(section: Section, index: number): InventoryArea {
   }
 }
 
-/** A slot's state, which is deterministic. Seats are sold in blocks, more often near the front, and a few are held or blocked. */
+/** Returns a deterministic state for a slot. Seats are sold in blocks, more often near the front, and a few are held or blocked. */
 function stateOf(section: number, slot: number): string {
   const drawn = hash(section * 977 + Math.floor(slot / 4))
   const single = hash(section * 31_337 + slot)

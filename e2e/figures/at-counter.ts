@@ -2,7 +2,7 @@ import { temporaryDataDir } from '../drivers/till'
 import { CounterPage } from '../pages/counter-page'
 import { startPlainDesktop } from './plain-desktop'
 
-/** Runs `measure` at the counter of a new demo in Electron, once its reports have caught up. */
+/** Starts a new demo in Electron, waits for its reports to catch up, and runs `measure` at the counter. */
 export async function atCounter<T>(measure: (counter: CounterPage, pid: number) => Promise<T>): Promise<T> {
   const folder = await temporaryDataDir()
   try {

@@ -61,7 +61,7 @@ export async function measureDrag(say: (line: string) => void): Promise<Figure[]
   }
 }
 
-/** Drags a section that is not yet selected, so that the frame that selects it is measured too. */
+/** Drags an unselected section, so that the measurement includes the frame in which it is selected. */
 async function dragOnce(browser: Browser, editor: HallEditorPage, section: string) {
   const { page } = editor
   await editor.find(section)

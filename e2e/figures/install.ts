@@ -1,7 +1,7 @@
 /**
  * `npm run figures:install` measures the time from installing the .deb in `dist` to making a sale in the demo as an
- * ordinary user. It then removes the package, reinstalls it and counts the orders. It needs root, and leaves the package
- * uninstalled.
+ * ordinary user. It then removes the package, reinstalls it and counts the orders. The script needs root, and leaves the
+ * package uninstalled.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'

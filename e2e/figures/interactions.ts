@@ -2,9 +2,8 @@ import type { Page } from '@playwright/test'
 
 /** Response times for keys and clicks, each measured from the press to the next paint. */
 export interface Interactions {
-  /** The number of interactions. */
   count: number
-  /** Durations of 16 ms or more. The browser does not report shorter ones, and rounds to 8 ms. */
+  /** Durations of 16 ms or more. The browser does not report shorter ones, and rounds each to a multiple of 8 ms. */
   slowMs: readonly number[]
   /** Interaction to Next Paint: the longest duration, ignoring one outlier in every fifty (https://web.dev/articles/inp). */
   inpMs: number

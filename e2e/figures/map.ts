@@ -147,7 +147,7 @@ async function measureSize(browser: Browser, seats: number, inFull: boolean, say
 async function openPage(browser: Browser, terminal: RecordedTerminal) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } })
   const page = await context.newPage()
-  // The TypeScript runner names functions with a helper that the page does not have.
+  // The TypeScript runner wraps named functions in a `__name` helper, which the page does not have.
   await page.addInitScript('globalThis.__name = named => named')
   await page.addInitScript(() => {
     sessionStorage.setItem('ticketcd.session', 'recorded')
@@ -219,7 +219,7 @@ async function tracedChanges(browser: Browser, page: Page, terminal: RecordedTer
   await play(warmUp)
   const { script, messages } = await traced(browser, page, () => play(singleChanges), 'script')
   const total = script.reduce((sum, { ms }) => sum + ms, 0)
-  // A change starts when its message arrives. The totals and the list update later, in separate bursts.
+  // A change starts when its message arrives. The totals and the list are updated later, in separate bursts.
   const quietMs = apartMs / 4
   const begins = (start: number) => messages.some(at => start >= at && start - at < quietMs)
   const each = bursts(script, quietMs).flatMap(({ start, ms }) => (begins(start) ? [ms] : []))
@@ -268,7 +268,7 @@ async function wheel(page: Page, by: number) {
   await page.waitForTimeout(12)
 }
 
-/** The longest main-thread task while a thousand places change per second for five seconds. */
+/** Returns the longest main-thread task during five seconds in which a thousand places change per second. */
 async function flooded(browser: Browser, page: Page, terminal: RecordedTerminal, inventory: Inventory) {
   const trace: Trace = await traced(browser, page, async () => {
     const from = Date.now()

@@ -12,13 +12,13 @@ const patienceMs = 180_000
 export interface PlainDesktop extends AsyncDisposable {
   page: Page
   pid: number
-  /** The time from process start until the first card is drawn. */
+  /** The time from the start of the process until the first card is drawn. */
   startMs: number
 }
 
 /**
- * Starts the built application as a user would. The spec driver attaches a debugger to the main process, which costs time
- * and memory, so this connects only to the window.
+ * Starts the built application as a user would, and connects only to its window. The spec driver is not used because it
+ * attaches a debugger to the main process, which costs time and memory.
  */
 export async function startPlainDesktop(dataDir: string): Promise<PlainDesktop> {
   const runtime = installedElectron()

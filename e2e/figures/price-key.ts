@@ -9,7 +9,7 @@ const ticketsInBasket = 3
 /** The pace of a fast typist. */
 const betweenKeysMs = 120
 
-/** Presses `F1` at the counter in Electron, and measures each press until its ticket is drawn in the basket. */
+/** Presses `F1` at the counter in Electron, and measures how long each ticket takes to appear in the basket. */
 export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> {
   return atCounter(async counter => {
     const figures: Figure[] = []

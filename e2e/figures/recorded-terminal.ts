@@ -29,7 +29,7 @@ export async function startRecordedTerminal(inventory: Inventory): Promise<Recor
   const play = (change: InventoryChange) => {
     revision++
     for (const tell of told) tell(change)
-    // Like a real terminal, also updates the event's row in the list.
+    // Also update the event's row in the list, as a real terminal does.
     const sold = revision % 1_000
     for (const tell of rows) tell({ ...summary, sold, left: summary.capacity - sold })
   }

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline'
 import { launchBrowser } from '../drivers/browser-host'
 import { SignInPage } from '../pages/sign-in-page'
 
-/** Each entry is a file and the text to insert a marker before. */
+/** Each entry gives a file and the text before which a marker is inserted. */
 const edits = [
   ['renderer/features/selling/event/event-head.tsx', '</h1>'],
   ['renderer/app/top-bar.tsx', '{commonText.product}'],

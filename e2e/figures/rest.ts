@@ -61,7 +61,8 @@ function familyOf(pid: number): number[] {
 
 function costOf(pid: number): Cost {
   const command = told(pid, 'cmdline')
-  // Reads user and system time from the fields after the name, followed by the same for exited children.
+  // Reads the user and system times from the fields after the name. The next two fields give the times of exited
+  // children.
   const ticks = told(pid, 'stat')
     .replace(/^.*\) /s, '')
     .split(' ')

@@ -8,15 +8,15 @@ import { type Footprint, footprintOf } from './footprint'
 import { type Interactions, interactionsOf, watchInteractions } from './interactions'
 import { quantile } from './statistics'
 
-/** The numbers of sales after which the page has loaded everything and the browser has compiled its hot code. */
+/** How many sales it takes for the page to load everything, and for the browser to compile the page's hot code. */
 const [loaded, compiled] = [50, 200]
 /** The gap between key presses for a cashier in a hurry, in milliseconds. */
 const betweenKeysMs = 20
-/** The till treats an Enter that follows F9 any sooner as accidental. */
+/** If Enter follows F9 sooner than this, the till treats it as accidental. */
 const chargeMs = 750
 /** No demo event has more rows than this. */
 const mostRows = 200
-/** Avoids today's events, whose sales may close during the run. Each has at least 500 standing places left. */
+/** These events each have at least 500 standing places left. Today's events are avoided, as their sales may close mid-run. */
 const standing = ['The Big Céilí', 'Glasshouse Riot', 'Amara Diallo & the Slow Trains']
 const seated = ['The Salt Road', 'Ferry', 'Sibelius Five']
 /** One round of sales. The next event is opened after each round. */
@@ -82,7 +82,7 @@ export async function open(counter: CounterPage, event: string) {
   await counter.page.keyboard.press('Escape')
 }
 
-/** The number of the order that the last-sale strip shows. */
+/** The order number shown in the last-sale strip. */
 export const lastNumber = async ({ lastSale }: CounterPage) =>
   /T\d\d-\d{6}/.exec((await lastSale.allTextContents())[0] ?? '')?.[0]
 

@@ -3,7 +3,7 @@ import type { Figure } from './figure'
 import { startPlainDesktop } from './plain-desktop'
 import { quantile } from './statistics'
 
-/** Starts the demo in `runs` empty folders, then again in each folder once it is populated. */
+/** Starts the demo in `runs` empty folders, then starts it again in each folder once the folder is populated. */
 export async function measureStart(runs: number, say: (line: string) => void): Promise<Figure[]> {
   const first: number[] = []
   const filled: number[] = []

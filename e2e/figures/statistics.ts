@@ -4,7 +4,7 @@ export function quantile(values: readonly number[], part: number): number {
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(part * sorted.length) - 1))] ?? Number.NaN
 }
 
-/** The log-log slope: 0 means constant cost, 1 means that the cost grows in proportion to the size. */
+/** The log-log slope: 0 means that the cost is constant, and 1 means that it grows in proportion to the size. */
 export function logLogSlope(points: readonly { size: number; cost: number }[]): number {
   const logs = points.map(({ size, cost }) => [Math.log(size), Math.log(cost)] as const)
   const mean = (of: 0 | 1) => logs.reduce((sum, point) => sum + point[of], 0) / logs.length

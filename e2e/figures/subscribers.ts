@@ -20,7 +20,6 @@ import { forCash, lastNumber, nextSale, open } from './sales'
 import { quantile } from './statistics'
 
 const [subscribers, changes, sales] = [1_000, 400, 30]
-/** The gap between changes. */
 const changeEveryMs = 50
 const eventName = 'Glasshouse Riot'
 
@@ -89,7 +88,7 @@ async function followed(dataDir: string, keys: Connection) {
   }
 }
 
-/** The median times from sending a change until it arrives at the socket, and at a watch in this process. */
+/** The median times that a change takes to reach the socket and to reach a watch in this process. */
 async function arrivals(keys: Connection, socket: WebSocket, change: () => Promise<unknown>) {
   const watched = new EventEmitter()
   const watch = mirror({

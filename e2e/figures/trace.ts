@@ -1,14 +1,17 @@
 import type { Browser, Page } from '@playwright/test'
 
-/** A trace of the page's main thread, in milliseconds of CPU time, which excludes waiting for a core on a busy machine. */
+/**
+ * A trace of the page's main thread. Durations are milliseconds of CPU time, so they exclude time spent waiting for a
+ * core on a busy machine.
+ */
 export interface Trace {
-  /** The spans during which script ran, in order and without overlaps. */
+  /** The spans during which JavaScript ran, in order and without overlaps. */
   script: readonly TraceSpan[]
   /** Complete tasks on the thread, including script, layout and paint. */
   tasks: readonly TraceSpan[]
-  /** When the thread began each frame. */
+  /** The start time of each frame. */
   frames: readonly number[]
-  /** When a message from the terminal came in. */
+  /** The arrival time of each message from the terminal. */
   messages: readonly number[]
 }
 
@@ -31,7 +34,7 @@ interface TraceEvent {
   args?: { name?: string }
 }
 
-/** Traces only script start and end. At a dozen entries per change, the overhead is negligible. */
+/** Traces only the start and end of script execution. At a dozen entries per change, the overhead is negligible. */
 const scriptCategories = ['devtools.timeline', 'v8.execute']
 /** Also traces complete tasks and frames. This produces thousands of entries per second, each of which adds overhead. */
 const taskCategories = ['toplevel', 'disabled-by-default-devtools.timeline']
@@ -40,7 +43,7 @@ const scriptNames = new Set([
   ...['v8.callFunction', 'v8.run', 'WebSocketReceive'],
 ])
 
-/** Traces the page while `work` runs. `tasks` is empty if only script is traced. */
+/** Traces the page while `work` runs. `tasks` is empty if only script execution is traced. */
 export async function traced(
   browser: Browser,
   page: Page,
@@ -77,7 +80,7 @@ export async function traced(
   }
 }
 
-/** The busiest renderer main thread, which belongs to the only page. */
+/** Finds the busiest renderer main thread. There is only one page, so this is the page's thread. */
 function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number } {
   const mains = events.filter(event => event.name === 'thread_name' && event.args?.name === 'CrRendererMain')
   const scripts = (task: TraceEvent) =>

@@ -64,7 +64,7 @@ test(
     await page.getByRole('option', { name: /Hamlet.*310 left/ }).click()
     await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
     await keys.press('F1', 'F1')
-    // The aisle runs between seats 1 and 2, so adjacent seats are either both odd or both even.
+    // The aisle runs between seats 1 and 2, so adjacent seats have either two odd or two even numbers.
     await expect(page.getByRole('complementary', { name: 'Basket' })).toContainText(
       /seat (3.*seat 1|2.*seat 4)/s,
     )

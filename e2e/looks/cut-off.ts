@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test'
 
-/** `spilled` text overflows its button or the window. `shortened` text ends in an ellipsis, which the layout allows. */
+/**
+ * Finds text that is cut off. Text is `spilled` if it overflows its button or the window, and `shortened` if it ends in
+ * an ellipsis, which the layout allows.
+ */
 export const cutOff = (page: Page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)

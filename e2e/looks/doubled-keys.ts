@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-/** The Alt shortcuts that two different buttons offer at the same time, each with the labels of those buttons. */
+/** Finds Alt shortcuts that are assigned to two different buttons at once, and returns each with the buttons' labels. */
 export const doubledKeys = (page: Page): Promise<string[][]> =>
   page.evaluate(() => {
     const meanings = new Map<string, Set<string>>()

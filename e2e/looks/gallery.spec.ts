@@ -82,7 +82,7 @@ for (const { name, capability, shows } of states.filter(({ name }) => pictured.i
 const screenOf = (name: string) => name.split('/')[0]
 
 for (const { name, shows } of states) {
-  // A screen's states share most of their components, so the long tests open only its first state and the main ones.
+  // A screen's states share most of their components, so the long tests open only its first state and its main states.
   const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
   const standsForOthers = isFirst || pictured.includes(name)
   const withAxe = soaking || standsForOthers

@@ -31,7 +31,7 @@ test('in a short window, a printer problem leaves room for the basket’s lines'
   gallery: { page, open },
 }) => {
   await open('printer/paused-with-basket', 'de', 'T01-000412')
-  // The space left in a 960 by 600 window below its menu and the demo bar.
+  // The space that a 960 by 600 window has left below its menu and the demo bar.
   await page.setViewportSize({ width: 960, height: 544 })
   const line = page.getByRole('complementary').getByRole('listitem').first()
   await expect(line).toBeInViewport({ ratio: 0.99 })

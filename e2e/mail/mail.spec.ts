@@ -21,7 +21,7 @@ test('ticket emails wait for a mail server, show a bounce on their order, and ar
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   const counter = new CounterPage(page)
-  /** The address is typed straight after the shortcut, and none of its letters must be treated as a command. */
+  /** The address is typed straight after the shortcut. Its letters must not be treated as commands. */
   const mailTo = async (address: string) => {
     await page.keyboard.press('Alt+m')
     await page.keyboard.type(address)

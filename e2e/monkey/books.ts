@@ -14,14 +14,14 @@ export interface MonkeyRecords {
   cashMinor: number
   /** This till's audit records since the walk began: each step on an order, and who approved it. */
   steps: readonly { action: string; about: string; approvedBy: unknown }[]
-  /** The total and claimed number of places for the event on screen. */
+  /** The number of places at the event on screen, and how many of them are claimed. */
   places: { all: number; claimed: number } | undefined
 }
 
-/** Reads the `Books` directly from the cluster. `eventId` is the event on screen. */
+/** Reads the `MonkeyRecords` directly from the cluster. `eventId` is the event on screen. */
 export type ReadBooks = (eventId: string | undefined) => Promise<MonkeyRecords>
 
-/** Creates a reader for a till's `Books`. It ignores everything written before this call. */
+/** Creates a reader for a till's `MonkeyRecords`. The reader ignores everything written before this call. */
 export async function openBooks(cluster: Connection, terminalId: string): Promise<ReadBooks> {
   const since = idAt(Date.now() + eveningShiftMs)
   const sequences = await cluster.get(keyspace.ledger.key(terminalId))

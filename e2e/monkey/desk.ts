@@ -7,7 +7,7 @@ export interface CounterState {
   byKey: Readonly<Record<string, number>>
   tickets: number
   totalMinor: number
-  /** How many orders this till made since the walk began, paid or reserved. */
+  /** How many paid or reserved orders this till has created since the walk began. */
   made: number
   /** The net cash that this till has taken since the walk began. */
   drawerMinor: number

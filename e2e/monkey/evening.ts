@@ -7,7 +7,7 @@ import type { Broken } from './walk'
 
 export interface EveningOptions extends VenueOptions {
   seed: number
-  /** No new walk starts after this time. */
+  /** The time limit after which no new walk starts. */
   lastsMs: number
   /** Runs this one walk instead of random walks. */
   only?: { show: string; presses: readonly MonkeyInput[] } | undefined
@@ -25,11 +25,11 @@ export interface Evening {
   walks: number
   presses: number
   found: MonkeyFailure | undefined
-  /** Findings that two retries did not reproduce. */
+  /** Findings that could not be reproduced in two retries. */
   once: MonkeyFailure[]
 }
 
-/** The shows that walks sell: numbered seats in several zones, and standing places. */
+/** The shows sold during the walks. They include numbered seats in several zones, and standing places. */
 const shows = ['The Salt Road', 'Ferry', 'Songs for the Homeward Boat', 'Night Freight']
 const habitsOfWalk = 12
 /** The time limit for shrinking a failing list of presses. */
@@ -82,8 +82,9 @@ export async function monkeyEvening(options: EveningOptions): Promise<Evening> {
 }
 
 /**
- * Shrinks a list for as long as it still reproduces the bug, stopping at `isOver` because each attempt takes seconds on a
- * real till. Bugs are usually near the end, so it tries suffixes first and then removes chunks, longest first.
+ * Shrinks a list for as long as it still reproduces the bug. Each attempt takes seconds on a real till, so `isOver` can
+ * stop the search early. Bugs are usually near the end, so suffixes are tried first. Chunks are then removed, longest
+ * first.
  */
 async function shorten<Item>(
   list: readonly Item[],

@@ -6,10 +6,10 @@ import { join } from 'node:path'
 
 const project = join(import.meta.dirname, '..', '..')
 
-/** A fixed bug that can be reintroduced. Each edit pairs the current source text with the faulty text. */
+/** A previously fixed bug that can be reintroduced. Each edit pairs the current source text with the faulty text. */
 export interface InjectedBug {
   tells: string
-  /** The walk's finding must match this. Any other finding does not count as detecting the bug. */
+  /** The pattern that the walk's finding must match. Any other finding does not count as detecting the bug. */
   foundAs: RegExp
   /** Walks favour habits that contain these presses. Otherwise a rare habit may not come up before time runs out. */
   near: string

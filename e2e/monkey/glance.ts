@@ -13,7 +13,7 @@ export interface Glance {
   event: string
   /** Digits typed outside any form: a ticket quantity or a cash amount. */
   typed: string
-  /** How many tickets are in the basket, by price key. */
+  /** The number of tickets in the basket for each price key. */
   byKey: Record<string, number>
   /** The name and price on each enabled price key. */
   promises: Record<string, string>
@@ -36,7 +36,7 @@ export interface Glance {
   hasExtras: boolean
   /** The places left, as the open event's header shows them. */
   left: number | undefined
-  /** The total of available seats in the map's zones. Undefined if there is no map or a zone shows no number. */
+  /** The sum of the available seats in the map's zones. Undefined if there is no map or if a zone shows no number. */
   leftOnMap: number | undefined
   /** All visible text except the time left to pay, which changes constantly. */
   text: string
@@ -45,7 +45,7 @@ export interface Glance {
 
 /** Takes a snapshot of the page without interacting with it. */
 export async function glanceAt(page: Page): Promise<Glance> {
-  // The TypeScript runner names functions with a helper that the page does not have.
+  // The TypeScript runner wraps named functions in a `__name` helper, which the page does not have.
   await page.evaluate('globalThis.__name ??= named => named')
   return page.evaluate(() => {
     const isSeen = (element: Element) => element.checkVisibility({ visibilityProperty: true })
@@ -61,7 +61,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
     const basket = document.querySelector('aside[aria-label="Basket"]')
     const keys = all<HTMLButtonElement>('[role=toolbar][aria-label="Price types"] button[aria-keyshortcuts]')
     const keyOf = (button: Element) => button.getAttribute('aria-keyshortcuts') ?? ''
-    // A key shows its name and price, the count in the basket, and the count that the next press adds.
+    // A price key shows its name, its price, the quantity in the basket and the quantity that the next press will add.
     const wordsOf = (button: Element) => textOf(button).replace(/ ?[\d,]+ ×$/, '')
     const counted = keys.flatMap(button => {
       const count = /×(\d+)$/.exec(wordsOf(button))

@@ -50,7 +50,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Control+ArrowUp', 'Enter'] },
   { often: 2, does: ['Control+z', 'Enter'] },
   { often: 1, does: ['Control+z', 'Escape'] },
-  // Actions that need a supervisor's approval: with it, without it, and with a wrong PIN.
+  // Actions that need a supervisor's approval, tried with approval, without approval and with a wrong PIN.
   { often: 2, does: ['F8', 'Enter', 'Escape'] },
   { often: 1, does: ['F8', 'Enter', `"${supervisorPin}"`, 'Enter'] },
   { often: 1, does: ['F1', 'F8', 'Enter', '"0000"', 'Enter', 'Escape'] },
@@ -87,7 +87,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
   { often: 1, does: ['Control+k', '"zimmermann"', 'Escape'] },
   { often: 1, does: ['scan:T01-000001', 'click:Counter'] },
   { often: 1, does: ['Control+ArrowRight', anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  // Typing a customer's name, a code or an amount with no field open, on each screen and in the middle of a sale.
+  // Typing a customer's name, a code or an amount while no field is open. This is tried on each screen and during a sale.
   { often: 4, does: [anyWord, 'Enter', 'Escape', 'click:Counter'] },
   ...['Orders', 'Cash_drawer', 'Customers'].map(screen => ({
     often: 1,
@@ -98,7 +98,7 @@ const habits: readonly { often: number; does: readonly string[] }[] = [
     does: ['F1', key, anyWord, 'Enter', 'Escape', 'click:Counter'],
   })),
   { often: 1, does: ['F1', 'Enter', 'scan:last-sale', anyWord, 'Enter', 'Escape', 'click:Counter'] },
-  // Counter shortcuts pressed on an order's page.
+  // Pressing the counter's shortcuts on an order's page.
   ...[
     ['F9', 'Enter'],
     ['2', '0', '0', 'Enter'],
@@ -125,11 +125,11 @@ export interface WalkOptions {
   length: number
   /** Whether a node is killed occasionally. */
   kills: boolean
-  /** Every second habit contains these presses, such as `F10 5`. */
+  /** If set, every second habit contains these presses (for example, `F10 5`). */
   favours?: string | undefined
 }
 
-/** Generates a random walk: the presses, the till for each, and whether the cashier waits for the screen. */
+/** Generates a random walk: the presses, which till receives each, and whether the cashier waits for the screen. */
 export function drawWalk(random: Random, { tills, length, kills, favours }: WalkOptions): MonkeyInput[] {
   const favoured = habits.filter(({ does }) => does.join(' ').includes(favours ?? ''))
   if (favoured.length === 0) throw new Error(`no habit has ${favours}`)

@@ -5,12 +5,12 @@ import { eventSearch, palette } from './promised'
 const keyOf = ({ does }: MonkeyInput) => ('key' in does ? does.key : undefined)
 const isWord = ({ does }: MonkeyInput) => 'type' in does && /^\p{L}/u.test(does.type)
 
-/** Rule: money, places and trays change only after a key whose label announced that change. */
+/** Rule: money, places and trays change only when the cashier presses a key whose label announces the change. */
 export function needsItsKey(judged: MonkeyTransition): string | undefined {
   return byWord(judged) ?? byDeadKey(judged) ?? partsLost(judged) ?? digitsLeft(judged)
 }
 
-/** A word typed outside a field is a search. Neither the word nor the Enter after it records a transaction. */
+/** A word typed outside a field starts a search. Neither the word nor the following Enter may record a transaction. */
 function byWord({ before, now, presses }: MonkeyTransition): string | undefined {
   const { focus } = before.glance
   const begunInSearch =
@@ -43,7 +43,7 @@ function partsLost({ before, now, presses }: MonkeyTransition): string | undefin
     press => !('type' in press.does) && !['Alt+v', 'Enter'].includes(keyOf(press) ?? ''),
   )
   const isSameSale = now.desk.made === before.desk.made && now.desk.tickets > 0
-  // The supervisor approval prompt hides the parts.
+  // The prompt for supervisor approval covers the parts of the payment.
   const isCovered = now.glance.fields.some(({ label }) => label === 'PIN')
   return isSameSale && !mayRemove && !isCovered && now.glance.parts < before.glance.parts
     ? 'a part of the payment is gone, and no key took it back'

@@ -3,7 +3,7 @@ import type { CounterState } from './desk'
 import type { Glance } from './glance'
 import type { MonkeyInput } from './press'
 
-/** A till at one moment: its screen, the desk derived from it, and the cluster's data. */
+/** A till at one moment: its screen, the `CounterState` derived from the screen, and the cluster's data. */
 export interface MonkeySnapshot {
   address: string
   glance: Glance
@@ -16,7 +16,7 @@ export interface MonkeyTransition {
   now: MonkeySnapshot
   /** The presses between `before` and `now`. */
   presses: readonly MonkeyInput[]
-  /** The `CounterState` state that the screen led the cashier to expect after these presses. Undefined if it cannot be predicted. */
+  /** The state that the screen led the cashier to expect after these presses. Undefined if it cannot be predicted. */
   promised: CounterState | undefined
   /** A node died recently, so the till may report cluster trouble. */
   isShaken: boolean

@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures'
 import { inSoak, onlyIn } from '../hosts'
 import { monkeyEvening } from './evening'
 
-/** No new walk starts after this time. */
+/** The time limit after which no new walk starts. */
 const lastsMs = 120_000
 
 for (const { name, seed, tills } of [

@@ -3,15 +3,16 @@ export interface MonkeyInput {
   /** The index of the till that gets the input. */
   at: number
   /**
-   * A key (by its Playwright name), a string to type, a code to scan, or a click. A click targets a shortcut's button
-   * (`F1`), a button whose label starts with the given text (`Zone_B`), or a position on the map in per cent (`40,55`).
+   * A key (by its Playwright name), a string to type, a code to scan, or a click. A click's target is a shortcut's button
+   * (`F1`), a button whose label starts with the given text (`Zone_B`), or a position on the map given as percentages
+   * (`40,55`).
    */
   does: { key: string } | { type: string } | { scan: string } | { click: string } | { kill: 'node' }
   /** Whether the cashier looks at the screen before the next press. */
   waits: boolean
 }
 
-/** A placeholder code: scans the order number of the till's last sale. */
+/** A placeholder that stands for the order number of the till's last sale in a scan. */
 export const lastSale = 'last-sale'
 
 /** Key names as printed on a keyboard. */
@@ -40,7 +41,10 @@ function wordOf({ does }: MonkeyInput): string {
   return 'scan' in does ? `scan:${does.scan}` : 'node-dies'
 }
 
-/** Formats presses for a person to repeat. A dot marks a look at the screen; without one, there is no pause between presses. */
+/**
+ * Formats presses so that a person can repeat them. A dot means "look at the screen". Presses with no dot between them
+ * follow each other without a pause.
+ */
 export function inWords(presses: readonly MonkeyInput[]): string {
   const words: string[] = []
   for (const [n, press] of presses.entries()) {

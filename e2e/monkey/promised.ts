@@ -39,8 +39,8 @@ function priceOf(promises: Glance['promises'], key: string): number | undefined 
 }
 
 /**
- * Predicts the `CounterState` state after a press from the on-screen labels, or returns undefined if they imply nothing. `seen`
- * is the last snapshot of the screen, which a fast cashier relies on.
+ * Uses the on-screen labels to predict the state after a press. Returns undefined if the labels imply nothing. `seen` is
+ * the last snapshot of the screen, which a fast cashier relies on.
  */
 export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance): CounterState | undefined {
   // The split payment form captures digits and payment keys, wherever the focus is.
@@ -81,7 +81,7 @@ function typedInto(desk: CounterState, text: string): CounterState | undefined {
   return { ...desk, field: { ...field, value: (field.value + text).slice(0, most) } }
 }
 
-/** Pressing a key twice repeats the first answer. It must never answer the next prompt. */
+/** The second press of a key repeats the first answer. It must never answer the next prompt. */
 function atCard(desk: CounterState, key: string): CounterState | undefined {
   const { card } = desk
   // An Enter that submits a search does not answer the card prompt.
@@ -123,7 +123,7 @@ const typedNext = (typed: string, key: string) =>
   /^\d{1,9}(\.\d{0,2})?$/.test(typed + key) ? typed + key : typed
 
 function soldForCash(desk: CounterState): CounterState | undefined {
-  // Comps need supervisor approval first.
+  // Complimentary tickets need a supervisor's approval first.
   if (desk.byKey.F8) return undefined
   const { typed, totalMinor, tickets, made } = desk
   const given = typed === '' ? totalMinor : Math.round(Number(typed) * 100)

@@ -6,7 +6,7 @@ import type { MonkeyTransition } from './moment'
 
 const money = (minor: number) => formatMoney(minor, 'EUR')
 
-/** The alert that explains why a press did nothing: a new alert, or any alert if the desk is unchanged. */
+/** The alert that explains why a press did nothing: a new alert, or any alert if the counter's state is unchanged. */
 function whyNot({ before, now }: MonkeyTransition): string | undefined {
   const { alerts } = now.glance
   const isSame = JSON.stringify(before.desk) === JSON.stringify(now.desk)
@@ -27,7 +27,7 @@ function keepsPromise(judged: MonkeyTransition): string | undefined {
   // never gave.
   const isMisheard = promised?.card === 'unanswered' && now.desk.card === 'declined'
   if (!promised || (sentence && !isMisheard)) return undefined
-  // After a sale the price keys return to the default zone. A cashier who did not look has not seen that zone's prices.
+  // After a sale, the price keys return to the default zone. A cashier who has not looked up does not know its prices.
   if (
     promised.made > before.desk.made &&
     before.glance.promises.F1 !== now.glance.promises.F1 &&
@@ -111,7 +111,7 @@ function countsMoney({ before, now, presses }: MonkeyTransition): string | undef
       return `a cashier’s ${action} of ${order.number} gave something away, and nobody said yes to it`
   }
   const moved = cashMinor - before.books.cashMinor
-  // The screen shows only the last of several steps between two snapshots. `keepsPromise` checks their total.
+  // If several steps happen between two snapshots, the screen shows only the last. `keepsPromise` checks their total.
   if (moved === 0 || done.length > 1) return undefined
   // A cashier who opens an order without looking has already left the screen that showed the amount.
   if (presses.some(({ does }) => 'scan' in does || ('key' in does && does.key === 'Alt+c'))) return undefined

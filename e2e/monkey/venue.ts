@@ -18,13 +18,13 @@ export interface VenueOptions {
   tills: 1 | 2
   /** Whether nodes are killed during the walks. The venue needs three nodes only in that case. */
   kills?: boolean
-  /** The browser host's built script, to start a different build. */
+  /** The path of the browser host's built script. Set it to start a different build. */
   hostScript?: string | undefined
 }
 
 /**
  * Prepares the demo venue so that every walk starts from the same state. Some bugs appear only while certain seats are
- * available, so the same keys would not reproduce them after earlier walks had sold those seats.
+ * available, and could not be reproduced if earlier walks had sold those seats.
  */
 export async function prepareVenue({ browser, tills, kills, hostScript }: VenueOptions) {
   const start = (dataDir: string, options?: TillDriverOptions) =>

@@ -8,7 +8,7 @@ import { lastSale, type MonkeyInput } from './press'
 import { palette, promised } from './promised'
 import { rules } from './rules'
 
-/** A till window with a cashier signed in, and a reader for its `Books`. */
+/** A till window with a cashier signed in, and a reader for the till's `MonkeyRecords`. */
 export interface MonkeyCounter {
   page: Page
   terminalId: string
@@ -31,15 +31,15 @@ export interface Walking {
   shakenAt(): number
 }
 
-/** The gap between key presses for a cashier who is not watching the screen. It is longer than a barcode scanner's. */
+/** The gap between key presses for a cashier who is not watching the screen. It is longer than a barcode scanner's gap. */
 const hastyMs = 50
 /** How long the screen may take to show the expected result, even on a busy machine. */
 const patienceMs = 6_000
 /** An incorrect screen that has not changed for this long is considered final. */
 const surelyStillMs = 2_500
-/** A screen has settled once it is unchanged for this long, which is longer than the page buffers rapid key presses. */
+/** A screen has settled once it has not changed for this long. The page buffers rapid key presses for a shorter time. */
 const stillMs = 130
-/** How long after a node's death the till may report cluster trouble. */
+/** How long the till may go on reporting cluster trouble after a node dies. */
 const shakenMs = 15_000
 
 /** Performs the presses, checking the rules at each screen snapshot. @returns the first broken rule */
@@ -74,8 +74,8 @@ async function momentOf({ page, terminalId, readBooks }: MonkeyCounter): Promise
 }
 
 /**
- * On a busy machine, a screen can open after the snapshot that was waiting for it. The next word then correctly goes to
- * that screen's search field.
+ * On a busy machine, a screen can open too late for the snapshot that was waiting for it. In that case it is correct for
+ * the next word to go to the new screen's search field.
  */
 const hasArrived = (before: MonkeySnapshot, now: MonkeySnapshot) =>
   before.address === now.address &&
@@ -127,8 +127,8 @@ async function settled(
 async function perform({ counters, killNode }: Walking, { at, does }: MonkeyInput): Promise<void> {
   const page = counters[at]?.page
   if (!page) throw new Error(`there is no till ${at + 1}`)
-  // The rules cannot predict from the screen whether the till will treat a quick Enter as accidental, so press Shift
-  // first to prevent that.
+  // The rules cannot tell from the screen whether the till will treat a quick Enter as accidental. Pressing Shift first
+  // ensures that it does not.
   if ('key' in does && does.key === 'Enter') await page.keyboard.press('Shift')
   if ('key' in does) await page.keyboard.press(does.key)
   else if ('type' in does) await type(page, does.type)

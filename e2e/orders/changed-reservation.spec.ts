@@ -15,7 +15,7 @@ test(
     const { acts } = new OrdersPage(page)
     const hand = countKeys(page)
     const { press } = hand
-    await counter.openEvent('The Salt Road') // an adult is €38, a child €19
+    await counter.openEvent('The Salt Road') // adult €38, child €19
     await press('4', 'F1', 'Control+Enter', ...'Quigley', 'Enter')
     await expect(lastSale).toContainText('not paid yet')
     const path = (await lastSale.getByRole('link').getAttribute('href')) ?? ''

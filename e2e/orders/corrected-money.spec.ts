@@ -7,7 +7,7 @@ import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-const event = 'Night Freight' // an adult is €16, a child €8
+const event = 'Night Freight' // adult €16, child €8
 
 for (const how of ['a correction', 'a supervisor’s PIN'])
   test(`money that is due to a card goes back in cash after ${how}`, async ({ counter, till }) => {

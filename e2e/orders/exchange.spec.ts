@@ -10,7 +10,7 @@ import { type CounterPage, openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 
-const event = 'The Salt Road' // zone D, the back of the balcony, is €18; zone C, its front, €26
+const event = 'The Salt Road' // zone D (back of the balcony) is €18; zone C (front of the balcony) is €26
 const [back, front] = ['Balcony, row S', 'Balcony, row P']
 
 /** Sells the last `count` available seats in a row as adult tickets. Other tests at this till need the first seats. */
@@ -315,7 +315,7 @@ test(
     await stopped.getByRole('button', { name: 'Dismiss' }).click()
     await expect(counter.lastSale).not.toContainText('card')
 
-    // As after a power cut, only the cluster has a record of the payment.
+    // Only the cluster has a record of the payment, as would be the case after a power cut.
     const again = await openCounter(till, 'manager')
     await again.page.getByRole('button', { name: 'Resolve' }).click()
     const orders = new OrdersPage(again.page)

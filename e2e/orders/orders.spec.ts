@@ -151,7 +151,8 @@ test('a sold seat leads to its order, and an unsold seat is reported as availabl
   await orders.search.fill('Row A 1')
   await expect(counter.page.getByText(/^\d+\+? orders?$/)).toBeVisible()
   await expect(orders.list.getByRole('row').nth(1)).toContainText(/Row A, seats? 1\b/)
-  // Several events have this seat. Enter moves into the list, like the arrow key, and a second Enter opens the result.
+  // Several events have this seat. Like the arrow key, Enter moves the focus to the list. A second Enter opens the
+  // result.
   await orders.search.press('Enter')
   await expect(orders.list.getByRole('link').first()).toBeFocused()
   await orders.search.press('ArrowDown')
@@ -187,7 +188,7 @@ test('a customer is created at the counter during a sale, and their order is fou
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await expect(page.getByText('zoe@example.com')).toBeVisible()
 
-  // The next sale starts without a name, and a few letters find the earlier customer.
+  // The next sale starts without a name, and typing a few letters finds the earlier customer.
   await page.getByRole('link', { name: 'Counter' }).click()
   await counter.openEvent(event)
   await page.keyboard.press('F1')

@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-const event = 'Night Freight' // an adult is €16
+const event = 'Night Freight' // adult €16
 
 test('a deposit after a declined card shows its change, and its collection cannot be undone at the counter', async ({
   counter,

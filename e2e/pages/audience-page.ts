@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-/** Page object for the kiosk, operated by touch. It counts the taps. */
+/** Page object that operates the kiosk by touch and counts the taps. */
 export class AudiencePage {
   readonly basket: Locator
   readonly cards: Locator

@@ -13,7 +13,6 @@ export async function openCounter(
   return new CounterPage(page)
 }
 
-/** Page object for the counter. */
 export class CounterPage {
   readonly basket: Locator
   readonly tender: Locator
@@ -61,19 +60,22 @@ export class CounterPage {
     return Number(text?.replace(/\D/g, ''))
   }
 
-  /** Moves the keyboard focus to a row, such as `Balcony, row T`. Its seats become options, positioned where they are drawn. */
+  /**
+   * Moves the keyboard focus to a row, such as `Balcony, row T`. The row's seats then become `option` elements,
+   * positioned where the seats are drawn.
+   */
   async goToRow(row: string): Promise<void> {
     const [section = '', label = ''] = row.split(', row ')
     await this.page.getByLabel('Go to section').selectOption({ label: section })
     await this.page.getByLabel('Go to row').selectOption({ label })
   }
 
-  /** A seat of the focused row. Its name is the text of its tooltip: `… seat 4, Sold`. */
+  /** A seat in the focused row. Its accessible name is the text of its tooltip: `… seat 4, Sold`. */
   seat(label: string): Locator {
     return this.page.getByRole('option', { name: new RegExp(`seat ${label}\\b`) })
   }
 
-  /** The numbers of the available seats in that row, from one side to the other. */
+  /** The numbers of the available seats in the focused row, from one side to the other. */
   async freeSeats(): Promise<number[]> {
     const names = await this.page
       .getByRole('option', { name: /seat \d+, Zone/ })
@@ -118,7 +120,7 @@ export class CounterPage {
     await expect(this.tender.getByRole('status', { name: 'Total' })).toHaveText(total)
   }
 
-  /** The last sale's order number, once it differs from `before`. */
+  /** Waits until the last sale's order number differs from `before`, and returns it. */
   async orderNumber(before?: string): Promise<string> {
     await expect(this.lastSale).toContainText(/T\d\d-\d{6}/)
     if (before) await expect(this.lastSale).not.toContainText(before)

@@ -41,12 +41,12 @@ export class HallEditorPage {
     await this.enter(typed)
   }
 
-  /** A seat of the row that the cursor is in. */
+  /** A seat in the cursor's row. */
   seat(label: string): Locator {
     return this.map.getByRole('option', { name: `seat ${label},` })
   }
 
-  /** The window position of a seat in the cursor's row. */
+  /** The position in the window of a seat in the cursor's row. */
   async spotOf(label: string): Promise<EditorPoint> {
     const { x = 0, y = 0, width = 0, height = 0 } = (await this.seat(label).boundingBox()) ?? {}
     return { x: x + width / 2, y: y + height / 2 }
@@ -71,7 +71,7 @@ export class HallEditorPage {
   }
 }
 
-/** Opens the editor on a new hall's empty plan, in a window of a demo till. */
+/** Opens a window on a demo till, and starts editing a new hall's empty plan. */
 export async function openNewHall(till: TillDriver, name: string): Promise<HallEditorPage> {
   const page = await till.openWindow()
   // With reduced motion the map moves instantly, so measured seat positions stay valid.

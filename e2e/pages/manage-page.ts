@@ -1,13 +1,12 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { tillsNow } from '../drivers/clock'
 
-/** The value of a date-and-time field for `days` days from now. */
+/** The value to enter in a date-and-time field for a date `days` days from now. */
 export const inDays = (days: number, time: string) => {
   const day = new Date(tillsNow() + days * 86_400_000)
   return `${day.toISOString().slice(0, 10)}T${time}`
 }
 
-/** Page object for the Manage screen. */
 export class ManagePage {
   readonly changes: Locator
 
@@ -40,7 +39,7 @@ export class ManagePage {
     const hall = this.page.getByRole('combobox', { name: 'Hall', exact: true })
     if (await hall.isVisible()) await hall.selectOption('')
     await this.page.getByLabel('Type', { exact: true }).fill('Club')
-    // Use a unique room, so that the event overlaps with no other.
+    // Use a unique room, so that the event does not overlap with any other.
     await this.page.getByLabel('Location', { exact: true }).fill(`Room of ${event.name}`)
     await this.page.getByLabel('Starts', { exact: true }).fill(event.start)
     await this.page.getByLabel('Capacity of area 1').fill('120')

@@ -14,7 +14,7 @@ export class OrdersPage {
     this.timeline = page.getByRole('region', { name: 'History' })
   }
 
-  /** Opens the screen from any other screen. */
+  /** Opens the Orders screen from any other screen. */
   async open(): Promise<void> {
     await this.page.getByRole('link', { name: 'Orders', exact: true }).first().click()
     await expect(this.search).toBeVisible()

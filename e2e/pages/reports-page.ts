@@ -1,7 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { savedFile } from '../drivers/saved-file'
 
-/** Page object for the reports. */
 export class ReportsPage {
   constructor(readonly page: Page) {}
 

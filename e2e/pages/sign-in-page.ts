@@ -17,7 +17,7 @@ export class SignInPage {
     })
   }
 
-  /** Signs in a demo user through the form, which keeps the screen given in the URL. */
+  /** Signs in a demo user through the form. The page stays on the screen given in the URL. */
   async signInAs(role: DemoRole): Promise<void> {
     await this.ready()
     await this.signIn(demoUsername[role], demoPassword[role])

@@ -7,7 +7,7 @@ import { CounterPage } from '../pages/counter-page'
 
 /** `npm run pictures` captures the screenshots in resources/readme, using a fresh demo in the Electron window. */
 const folder = join(import.meta.dirname, '..', '..', 'resources', 'readme')
-/** A quarter to six in the venue, when all of today's performances are still to come. */
+/** A quarter to six in the venue's time zone, when all of today's performances are still to come. */
 const clockShiftMs = eveningShiftMs - 165 * 60_000
 const patiently = { timeout: 180_000 }
 
@@ -37,7 +37,7 @@ async function takeAll(page: Page): Promise<void> {
 
   await button('See revenue').click()
   await page.getByRole('main').locator('canvas, svg[width]:not(.lucide)').first().waitFor()
-  // The charts animate outside CSS.
+  // The charts' animations do not use CSS.
   await page.waitForTimeout(3_000)
   await take('revenue')
 

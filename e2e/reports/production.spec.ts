@@ -22,7 +22,7 @@ test(
       await page.goBack()
     }
     await reports.open()
-    // Each of a manager's questions is at most two clicks away.
+    // The answer to each of a manager's questions is at most two clicks away.
     await reports.openReport('Audience', 'Who are our best customers?')
     await reports.openReport('Audience → First visits', 'Who came for the first time?')
     await page.getByRole('link', { name: 'The day' }).click()

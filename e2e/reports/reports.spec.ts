@@ -52,7 +52,7 @@ test(
       /^Night Freight/,
     )
 
-    // The first bar spans the chart, so a click in the middle hits it once its animation gets there.
+    // The first bar spans the chart, so a click in the middle hits the bar once it has grown that far.
     await expect(async () => {
       await page.getByRole('img', { name: /^Net sales: / }).click({ position: { x: 560, y: 12 } })
       await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })

@@ -210,8 +210,8 @@ test('a manager creates next season’s package and runs renewals, and a cashier
   }
   await donationAfter(['Control+d', '7', 'Enter'], '€7.00')
   await donationAfter([...'90', 'Control+d'], '€60.00')
-  // A cash amount that leaves no change cancels the donated change, and restores the donation that the customer
-  // specified.
+  // Entering a cash amount that leaves no change cancels the donation of the change, and restores the donation that the
+  // customer specified.
   await donationAfter([...'35', 'Control+d', 'Enter'], '€7.00')
   await donationAfter([...'90', 'Control+d', ...'40', 'Control+d'], '€10.00')
   await scan(page, 'RAFFLE-50')

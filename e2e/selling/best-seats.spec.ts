@@ -6,7 +6,7 @@ import type { CounterPage } from '../pages/counter-page'
 
 const event = 'The Salt Road'
 
-/** The rows of the seats in the basket, and how far apart the outermost are. */
+/** The rows of the seats in the basket, and the distance between the outermost seats. */
 async function sitting(counter: CounterPage) {
   const seats = await counter.seatsHeld()
   const numbers = seats.map(seat => Number(seat.split(' ').at(-1)))
@@ -28,7 +28,7 @@ test(
     expect(await sitting(counter)).toEqual({ rows: 1, span: 4 })
     const before = await counter.seatsHeld()
 
-    // Too expensive, so the customer wants the next zone.
+    // These seats are too expensive, so the customer wants the next zone.
     await keys.press('PageDown', 'Alt+b')
     await expect.poll(() => counter.seatsHeld()).not.toEqual(before)
     await expect.poll(() => counter.seatsHeld()).toHaveLength(4)

@@ -46,7 +46,7 @@ test.describe('standing places, keyboard only', () => {
     await counter.openEvent(standing)
     expect(await press(counter, 'F1', 'F1', '5', '0', 'Enter')).toBe(5)
     await expect(counter.lastSale).toContainText('€18.00')
-    // A correction opened by accident closes when the next sale starts.
+    // If a correction is opened by accident, it closes when the next sale starts.
     await press(counter, 'Alt+c', 'F1')
     await counter.expectTotal('€16.00')
     await expect(counter.lastSale).toContainText('€18.00')
@@ -56,7 +56,7 @@ test.describe('standing places, keyboard only', () => {
     counter,
   }) => {
     await counter.openEvent(standing)
-    // The digits are typed as cash, and then the customer adds a child.
+    // The cashier types a cash amount, and then the customer asks for a child ticket as well.
     await press(counter, 'F1', '5', '0', 'F2')
     await expect(counter.notice).toContainText('50 × Child?')
     await counter.expectTotal('€16.00')
@@ -189,7 +189,7 @@ test.describe('numbered seats, keyboard only', () => {
     await expect(counter.basket.getByText('Child', { exact: true })).toHaveCount(1)
     expect(await counter.seatsHeld()).toEqual(before)
 
-    // Esc can be undone, even when pressed twice.
+    // The effect of Esc can be undone, even if it was pressed twice.
     await pressTwice(counter.page, 'Escape')
     await expect(counter.notice).toContainText('Hold 2 again')
     await expect(counter.basket).toContainText('The basket is empty')

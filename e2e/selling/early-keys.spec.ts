@@ -118,10 +118,10 @@ test('keys pressed after a refused request are ignored, and the message says so'
   await counter.openEvent(seated)
   // The refusal must arrive after the last key, even on a busy computer.
   await slowLine(page, 2_000)
-  // More than the zone has left.
+  // Ask for more tickets than the zone has left.
   await page.keyboard.type('99')
   for (const key of ['F1', 'Alt+i']) await page.keyboard.press(key)
-  // A longer name at this speed would be mistaken for a scan.
+  // A longer name typed at this speed would be mistaken for a scan.
   await page.keyboard.type('zimm')
   await expect(counter.notice).toContainText('Any keys you pressed in the meantime were ignored')
   await expect(counter.tender.getByLabel('Name or company')).toBeHidden()

@@ -19,7 +19,7 @@ test('the tasks of a cashier’s evening stay within their key and click budgets
   const toCounter = () => page.getByRole('link', { name: 'Counter' }).click()
 
   /**
-   * `most` is at or below the count that release 0.1.0 needed. The count is printed because
+   * `most` is no higher than the number of presses that release 0.1.0 needed. The actual number is printed because
    * docs/internals/measurements.md quotes it.
    */
   const task = (name: string, most: number, work: () => Promise<void>) =>

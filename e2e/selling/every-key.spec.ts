@@ -4,7 +4,7 @@ import { expect, test } from '../fixtures'
 import type { CounterPage } from '../pages/counter-page'
 
 const seated = 'The Salt Road'
-const standing = 'Night Freight' // its eight prices, F1 to F8
+const standing = 'Night Freight' // the event's eight prices, F1 to F8
 const prices = ['€16.00', '€8.00', '€13.00', '€12.00', '€13.00', '€14.00', '€0.00', '€0.00']
 
 interface KeyboardCounter {
@@ -18,8 +18,8 @@ const form = ({ counter }: KeyboardCounter, label: string) =>
   expect(counter.page.getByLabel(label)).toBeVisible()
 
 /**
- * Tested elsewhere, because they need an offline printer (printing.spec), an edited event (odd-keys.spec), merchandise
- * (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec).
+ * These commands are tested elsewhere, because they need an offline printer (printing.spec), an edited event
+ * (odd-keys.spec), merchandise (goods.spec), a full house (waiting.spec) or a manager (house-seats.spec).
  */
 const elsewhere = [
   'printAgain',
@@ -33,7 +33,7 @@ const elsewhere = [
   'waiting',
 ] as const
 
-/** One check for each command in the key table. Each starts with two seats in the basket unless it needs different ones. */
+/** One check for each command in the key table. Each check starts with two seats in the basket, unless it needs other seats. */
 const seen: Record<
   Exclude<KeyCommandName, (typeof elsewhere)[number]>,
   (desk: KeyboardCounter) => Promise<void>

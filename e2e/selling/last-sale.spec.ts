@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures'
 
-const event = 'Night Freight' // an adult is €16
+const event = 'Night Freight' // adult €16
 
 test('the last sale is undone with one key and one confirmation, never twice', async ({ counter }) => {
   await counter.openEvent(event)

@@ -4,7 +4,7 @@ import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 
-const event = 'Night Freight' // an adult is €16, a child €8
+const event = 'Night Freight' // adult €16, child €8
 
 const atTerminal = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('status', { name: `Key ${sum} into the card terminal` })
@@ -202,7 +202,7 @@ test(
     await counter.openEvent(event)
     const { page } = counter
     const search = page.getByRole('combobox', { name: 'Search events' })
-    // Three keys from a fast typist, before the page can tell a person from a scanner.
+    // A fast typist presses three keys, too soon for the page to tell a person from a scanner.
     for (const key of ['/', 's', 'a']) await page.keyboard.down(key)
     await expect(search).toHaveValue('sa')
     await page.keyboard.press('Escape')

@@ -42,6 +42,9 @@ test(
       await scan(page, number, { computer: 'russian', capsLock: 'letters', end: '\r\n' })
       await expect(opened).toBeVisible()
       await scan(page, number)
+      // The order is already open. Keys wait for a scan, so the focus shows that this one has finished.
+      await page.keyboard.press('/')
+      await expect(orders.search).toBeFocused()
       await expect(opened).toBeVisible()
     })
 

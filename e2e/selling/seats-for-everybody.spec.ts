@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures'
 
-/** Not tonight's concert, whose sale ends at eight. */
+/** Avoid tonight's concert, because its sales close at eight. */
 const concert = 'Ferry'
 
 test('a zone with no wheelchair space lists the zones that have one, and one key takes a space there', async ({

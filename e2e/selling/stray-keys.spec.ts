@@ -7,7 +7,7 @@ import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
-const standing = 'Night Freight' // an adult is €16
+const standing = 'Night Freight' // adult €16
 
 async function press({ keyboard }: Page, ...keys: string[]) {
   for (const key of keys) await keyboard.press(key)
@@ -45,7 +45,7 @@ test(
         await expect(search.getByRole('combobox')).toHaveValue(name)
         await expect(search).not.toContainText('Searching…')
         await press(page, 'Enter')
-        // The search may close at any moment, and an Escape that misses it would empty the basket.
+        // The search may close at any moment, and an Escape that arrived afterwards would empty the basket.
         await search.getByRole('combobox').evaluateAll(([field]) => {
           field?.dispatchEvent(
             new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
@@ -117,7 +117,7 @@ test('the parts of a split payment survive a voucher and a reload, and are retur
   await page.reload()
   await expect(tender).toContainText('Still to pay€32.60')
 
-  // Digits typed after the last part are the banknote handed over, and are cleared when the sale ends.
+  // Digits typed after the last part of the payment give the value of the banknote. They are cleared when the sale ends.
   await press(page, 'Enter', '5', '0', 'Enter')
   await expect(counter.lastSale).toContainText('€17.40')
   await press(page, 'F1', 'F1')
@@ -199,10 +199,10 @@ test('an extra Enter, or an Enter in a dialog, takes no money', inSoak, async ({
   await expect(tender).toContainText('Card terminal')
   await pressTwice(page, 'Enter')
   await expect(tender).toContainText('Key €9.40 into the card terminal')
-  // An Enter typed for the next customer does not confirm this card either.
+  // Pressing Enter for the next customer does not confirm this card payment either.
   await press(page, 'F1', '5', '0', 'Enter', 'Alt+n')
   await expect(tender).toContainText('The card was not charged')
-  // Those keys do not pay in cash either, and nor does an Enter after a shortcut that is unavailable here.
+  // These keys do not take a cash payment either. Nor does pressing Enter after a shortcut that is unavailable here.
   for (const keys of [['2', 'F1', '5', '0'], ['Control+Enter']]) {
     await press(page, ...keys)
     await expect(tender).toContainText('Finish this payment first.')
@@ -225,8 +225,8 @@ test(
       .last()
       .dblclick({ delay: 50 })
     await counter.expectTotal('€32.00')
-    // In a split payment, the second click would pay the remainder in cash. Digits go to the amount field wherever the
-    // click left the focus.
+    // In a split payment, the second click would pay the remainder in cash. Digits go to the amount field, no matter
+    // which element has the focus after the click.
     await press(page, 'F10')
     await expect(tender.getByRole('textbox')).toBeFocused()
     await press(page, '5')
@@ -268,7 +268,7 @@ test('input and selections from one action never carry over to the next', inSoak
   const { page, tender, notice, lastSale } = counter
   const { acts } = new OrdersPage(page)
   const search = page.getByRole('dialog', { name: 'Search' })
-  await counter.openEvent('The Salt Road') // in zone A an adult is €38, in zone D €18 and a child €9
+  await counter.openEvent('The Salt Road') // zone A: adult €38; zone D: adult €18, child €9
 
   await test.step('digits typed with an empty basket never become a cash amount', async () => {
     await press(page, 'F1')

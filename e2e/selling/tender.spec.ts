@@ -9,7 +9,7 @@ import { OrdersPage } from '../pages/orders-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
 
-const event = 'Night Freight' // an adult is €16, a child €8
+const event = 'Night Freight' // adult €16, child €8
 
 const atTerminal = (counter: CounterPage, sum: string) =>
   counter.page.getByRole('status', { name: `Key ${sum} into the card terminal` })
@@ -157,7 +157,7 @@ test(
     await expect(cards).toContainText('€16.00in progress€16.00next')
     await page.keyboard.press('Enter')
     await expect(cards).toContainText('€16.00charged€16.00in progress')
-    // After a reload the till asks only about the pending card. The other card stays paid.
+    // After a reload, the till asks only about the pending card payment. The other card payment still counts as paid.
     await page.reload()
     await expect(wasIt(counter, '€16.00')).toContainText('€16.00charged')
     await page.keyboard.press('Alt+n')

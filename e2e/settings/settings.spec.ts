@@ -35,7 +35,7 @@ test('an admin sets up the printer, prints a test page, and sees the venue’s n
       card.getByText('Enter the path of a printer or serial port, such as /dev/usb/lp0.'),
     ).toBeVisible()
   }
-  // A well-formed device path that does not exist is reported when a page is printed.
+  // If a device path is well formed but does not exist, the error is reported when a page is printed.
   await card.getByRole('textbox', { name: 'Device file' }).fill('/dev/usb/lp97')
   await settings.save()
   await card.getByRole('button', { name: 'Print a test page' }).click()

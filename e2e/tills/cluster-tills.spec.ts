@@ -56,7 +56,7 @@ test('an admin invites a till, which joins by code and sells with the others, th
   await expect(page.getByText('Balcony bar')).toBeVisible()
   await page.getByRole('button', { name: `Renew the certificate for ${id}` }).click()
   await expect(page.getByText(/certificate valid until/)).toBeVisible()
-  // An open invitation keeps this computer listening, however late the other till asks why it was disconnected.
+  // An open invitation keeps this computer listening, so the other till can ask at any time why it was disconnected.
   const another = await inviteOnLoopback(till, page)
   await page.getByRole('button', { name: `Revoke access for ${id}…` }).click()
   await expectAccessible(page)

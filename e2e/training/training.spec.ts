@@ -60,7 +60,7 @@ test(
     await expect(counter.lastSale).toContainText(realSale)
     await expect(band).toBeHidden()
     await counter.openEvent('Night Freight')
-    // More places may be left, because holds from earlier specs expire.
+    // There may be more places left than before, because holds from earlier specs expire.
     expect(await counter.placesLeft()).toBeGreaterThanOrEqual(left - 1)
     await expect.poll(() => existsSync(join(till.dataDir, 'training'))).toBe(false)
   },

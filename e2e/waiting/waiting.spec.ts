@@ -26,7 +26,7 @@ test('a cashier adds a waiting-list entry, passes on an unanswered offer, and by
   for (const key of ['Alt+w', '1', 'Enter']) await keyboard.press(key)
   await expect(row(/^4 Zoltan Quist 1 ticket · 020 919 0001 Waiting/)).toBeChecked()
 
-  // A single returned seat suits only the third person on the list and Zoltan.
+  // A single returned seat suits only Zoltan and the third person on the list.
   const { terminal, close } = await secondLine(till, page)
   await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
   const { rows } = await terminal.orders.find({ of: { by: 'event', eventId } })

@@ -9,7 +9,7 @@ export interface BackgroundJob {
   begin(): void
   /** Runs the job once, after any run in progress. A failure is logged and does not stop the job. */
   look(): Promise<void>
-  /** Ensures that a started job runs within this time. */
+  /** If the job has been started, ensures that it runs within `withinMs`. */
   soon(withinMs?: number): void
   close(): void | Promise<void>
 }
@@ -19,7 +19,7 @@ export interface BackgroundJobPlan {
   name: string
   /** Completes the log message "could not …". */
   does: string
-  /** The pause between runs. For a range, a random value is picked each time, so that tills do not all run together. */
+  /** The pause between runs. Given a range, the job picks a random pause each time, so that tills do not all run it at once. */
   everyMs: number | { least: number; most: number }
   /** The pause after a failure, if different from the usual pause. */
   againMs?: number
@@ -27,8 +27,8 @@ export interface BackgroundJobPlan {
   atOnce?: boolean
   /**
    * @param signal aborts when the job is closed
-   * @returns the pause before the next run, if different from the usual one. After `Infinity`, only `soon` triggers a
-   * run.
+   * @returns the pause before the next run, if it differs from the usual pause. If it is `Infinity`, only `soon` triggers
+   * another run.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: it is what an async function without a result resolves to.
   work(signal: AbortSignal): Promise<number | void>
@@ -68,7 +68,7 @@ export function backgroundJob(
     timer = { atMs, cancel }
   }
 
-  /** An unreachable cluster or a race lost to another till is not this till's fault. */
+  /** It is not this till's fault if the cluster is unreachable or another till wins a race. */
   function report(err: unknown): void {
     if (signal.aborted || String(err) === lastFailure) return
     lastFailure = String(err)

@@ -15,7 +15,10 @@ interface Since {
 
 const idOf = ({ clusterId, era: restoreEpoch }: Since) => restoreEpoch?.eraId ?? clusterId
 
-/** Whether a till may have issued numbers that appear only on paper. A host has the numbers of its hosted terminals. */
+/**
+ * Whether a till may have issued numbers that appear only on printed documents. The numbers of a hosted terminal are
+ * covered by its host.
+ */
 function needsPaper(till: StoredTerminal, since: Since): boolean {
   if (till.hostedBy || since.era?.handedIn.includes(till.terminalId)) return false
   if (till.comparedWith === undefined) return till.isPaperDue === true
@@ -23,8 +26,8 @@ function needsPaper(till: StoredTerminal, since: Since): boolean {
 }
 
 /**
- * The other tills whose journals a restored cluster is missing. Empty while running tills are still submitting theirs.
- * `isDue` means that their last numbers have yet to be read from printed documents.
+ * The other tills whose journals are missing from a restored cluster. Empty while running tills are still submitting
+ * their journals. `isDue` means that a till's last numbers still have to be read from printed documents.
  */
 export function absentTills({ replica: { state, epoch }, terminalId }: Uses<'replica' | 'terminalId'>) {
   const restoreEpoch = restoreEpochIn(state)
@@ -50,7 +53,10 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
   return { tills, since: { clusterId, era: restoreEpochIn(replica.state) } }
 }
 
-/** The transaction parts that record that each other till's numbers were read from printed documents, where required. */
+/**
+ * Builds the transaction parts that record, for each other till that needs it, that its numbers were read from printed
+ * documents.
+ */
 export async function papersDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   gap?: StoredTerminal['gap'],
@@ -61,7 +67,7 @@ export async function papersDue(
     .map(({ changed }) => changed({ paperReadIn: idOf(since), isPaperDue: undefined, gap }))
 }
 
-/** The same for this till, if it joined after the restore and its own numbers have not been entered. */
+/** Like `papersDue`, but for this till. Applies if it joined after the restore and its numbers have not been entered. */
 export async function ownPaperDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   skippedPapers: StoredTerminal['skippedPapers'],
@@ -72,7 +78,7 @@ export async function ownPaperDue(
     .map(({ changed }) => changed({ ownPaperDueIn: undefined, skippedPapers }))
 }
 
-/** Stops waiting for a till and the terminals that it hosts. @throws Refusal those of `editTill` */
+/** Stops waiting for a till and the terminals that it hosts. @throws Refusal any refusal from `editTill` */
 export async function giveUpTill(
   options: Uses<'connection' | 'replica' | 'auditLog'>,
   by: Actor,
@@ -98,7 +104,7 @@ export async function giveUpTill(
   })
 }
 
-/** Dismisses the reminder to re-enter an abandoned till's printed documents. @throws Refusal those of `editTill` */
+/** Dismisses the reminder to re-enter an abandoned till's printed documents. @throws Refusal as `editTill` does */
 export async function confirmReentry(...[options, by, step]: Parameters<typeof giveUpTill>): Promise<void> {
   await editTill(options, by, step, till => ({
     value: { ...till, isReentryDue: undefined },

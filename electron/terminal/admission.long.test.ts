@@ -19,7 +19,7 @@ const until = inDays(30)
 
 const admin = () => ({ operationId: newId(), username: 'ines', name: 'Ines', password: 'a long password' })
 
-/** A complete terminal, with a helper that waits for a status on its pages. */
+/** Starts a complete terminal. Includes a helper that waits until its pages show a given status. */
 async function startTill(endpoint: string, credentials: Credentials) {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-app-'))
   const app = createApp({ dataDir, endpoints: [endpoint], credentials, log: quietLog, version: '0.0.0-test' })

@@ -9,11 +9,11 @@ import type { StatusBoard } from './status'
 const againAfterMs = 1_000
 
 /**
- * Resolves when an external cluster admits this terminal. Until then it shows each node's problem on every page, and
- * retries: most problems are fixed at the other end.
+ * Resolves when an external cluster admits this terminal. Until then, every page shows each node's problem. The terminal
+ * keeps retrying, because most problems are fixed on the cluster's side.
  */
 export async function untilAdmitted(options: {
-  /** The current access, which a user may correct between attempts. */
+  /** The current connection details, which a user can correct between attempts. */
   access(): ClusterAccess & { namespace: string }
   /** Looks for the computer that invited this terminal. @returns `false` if it has revoked this terminal's access */
   lookForInviter(): Promise<boolean | undefined>
@@ -41,7 +41,7 @@ export async function untilAdmitted(options: {
   }
 }
 
-/** Interprets a node's test for an inviting computer, where each node has its own port. */
+/** Interprets a node's test result when the nodes are on an inviting computer, where each node has its own port. */
 function atInviter({ problem, ...test }: NodeTest, isShutOut: boolean): NodeTest {
   const endpoint = `https://${new URL(test.endpoint).hostname}`
   const code = isShutOut ? 'shut-out' : problem?.code === 'port-closed' ? 'waits-for-nobody' : undefined

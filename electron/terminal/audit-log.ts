@@ -19,7 +19,7 @@ import { type Clock, instantOf } from '../platform/clock'
 import { askToCompare } from './compared-journals'
 import { isUnanswered } from './refusing'
 
-/** The sequences as last seen, and the revision that a transaction compares. */
+/** The sequences as last seen, with the revision that a transaction compares against. */
 export interface SequencesSnapshot {
   sequences: Sequences
   modRevision: number
@@ -31,7 +31,7 @@ export type LastSequenceNumbers = Record<'lastOrder' | 'lastReceipt' | 'lastInvo
 /** The position of a terminal's audit trail: the number and hash of its last record. */
 export type TrailMark = Pick<Sequences, 'lastAudit' | 'auditHash'>
 
-/** The content of one audit record. `subject` is the key it is about. */
+/** The content of one audit record. `subject` is the key that the record refers to. */
 export type AuditLogEntry = { actor: string; subject: string; posting?: Posting | undefined } & AuditAction
 
 /** The user who performs an action, as identified in the audit trail. */
@@ -40,14 +40,14 @@ export interface Actor {
 }
 
 /**
- * A terminal's sequences and audit trail. Every transaction that takes a number compares and writes the sequences, so a
- * transaction sent before they changed can never be applied afterwards.
+ * A terminal's sequences and audit trail. Every transaction that allocates a number compares and writes the sequences.
+ * Once the sequences have changed, a transaction that was sent earlier can never be applied.
  */
 export interface AuditLog {
   readonly key: string
   /** The application version, which is stored in each record. */
   readonly version: string | undefined
-  /** Runs `work` when nothing else that takes numbers is running. Queueing is four times faster here than racing. */
+  /** Runs `work` once nothing else is allocating numbers. Queueing is four times faster here than letting the calls race. */
   inTurn<T>(work: () => Promise<T>): Promise<T>
   /**
    * The current sequences. If the cluster has lost some of this terminal's writes, the sequences are advanced before
@@ -57,7 +57,7 @@ export interface AuditLog {
   latest(): Promise<SequencesSnapshot>
   /** Takes the last numbers and the end of the audit trail from the terminal's journal. */
   goOnAfter(numbers: LastSequenceNumbers, mark?: TrailMark): void
-  /** The writes for `entry` and the sequences, along with the resulting sequences. `moved` already has the new numbers. */
+  /** Returns the writes for `entry` and for the sequences, plus the new sequences. `moved` must already have the new numbers. */
   record(moved: Sequences, entry: AuditLogEntry): { ops: Op[]; sequences: Sequences; record: AuditRecord }
   /** The end of the trail, if known for certain. */
   readonly mark: TrailMark | undefined
@@ -70,13 +70,13 @@ export interface AuditLog {
    * for the record in the trail. It reports failure only when no copy of the step can still succeed.
    */
   administer(step: AdministrativeStep): Promise<Administered>
-  /** Like `administer`, for a caller that is already inside `inTurn`, where it may also wait for a basket. */
+  /** Like `administer`, but for a caller that is already inside `inTurn`, where the caller can also wait for a basket. */
   administerInTurn(step: AdministrativeStep): Promise<Administered>
   /** Whether a step with this `operationId` has been applied, at any terminal. */
   wasAdministered(operationId: string): Promise<boolean>
   /** Resolves when no unanswered administrative message can still be applied. */
   settled(): Promise<void>
-  /** Rewrites the sequences, so that no message from an earlier run of this terminal can still be applied. */
+  /** Writes the sequences back, so that no request from an earlier run of this terminal can still be applied. */
   fenceOff(): Promise<void>
 }
 
@@ -92,7 +92,7 @@ export interface AdministrativeStep {
   /** Other changes to this terminal's sequences. */
   sequences?: Partial<Sequences>
   entry: AuditLogEntry
-  /** Further audit records of the same step. They get the numbers after that of `entry`. */
+  /** Further audit records for the same step. They are numbered after `entry`. */
   moreEntries?: readonly AuditLogEntry[]
 }
 
@@ -111,7 +111,7 @@ export const emptySequences: Sequences = { lastOrder: 0, lastReceipt: 0, lastAud
 
 /** How many times an administrative step is sent before its outcome is reported as unknown. */
 const sendTries = 4
-/** Maximum attempts to plan a step. Late copies of unanswered messages, and their fences, change the sequences. */
+/** How many times a step is planned. The sequences can be changed by late copies of unanswered requests, and by fences. */
 const planTries = 12
 
 export function createAuditLog(options: {
@@ -127,7 +127,7 @@ export function createAuditLog(options: {
   let given: LastSequenceNumbers = { lastOrder: 0, lastReceipt: 0, lastInvoice: 0 }
   /** The last confirmed end of the trail. Only this terminal writes the trail, so a missing record means data loss. */
   let reached: TrailMark | undefined
-  /** The revision of the sequences that an unanswered administrative message compares. A copy of it may still succeed. */
+  /** The sequences revision that an unanswered administrative request compares against. That request may still succeed. */
   let outcomeUnknown: number | undefined
 
   const auditLog: AuditLog = {
@@ -211,7 +211,7 @@ export function createAuditLog(options: {
             sent = lost = undefined
             unanswered = 0
           }
-          // Giving up is safe here: no copy of an earlier plan was applied, and none still can be.
+          // Giving up is safe here, because no copy of an earlier plan has been applied or can still be applied.
           if (!sent && ++plans > planTries) throw new ClusterFailure('unavailable', `${key} moves on and on`)
           sent ??= { latest, ...planned(latest, step) }
           const result = await connection.txn(sent.txn)
@@ -249,7 +249,7 @@ export function createAuditLog(options: {
     let { ops, sequences, record } = auditLog.record({ ...latest.sequences, ...step.sequences }, entry)
     for (const more of step.moreEntries ?? []) {
       const next = auditLog.record(sequences, more)
-      // Keep only the last record's write to the sequences.
+      // Each record writes the sequences, so keep only the last of those writes.
       ops = [...ops.slice(0, -1), ...next.ops]
       sequences = next.sequences
     }
@@ -269,8 +269,8 @@ export function createAuditLog(options: {
   }
 
   /**
-   * Rewrites the sequences unchanged, so that no copy of an earlier message can succeed after failure is reported.
-   * @returns false if the sequences have changed, in which case such a copy may have arrived first.
+   * Writes the sequences back with the same value, so that no earlier request can succeed after a failure is reported.
+   * @returns false if the sequences have changed, in which case an earlier request may have arrived first
    */
   async function fence(latest: SequencesSnapshot): Promise<boolean> {
     const { succeeded, revision } = await connection.txn({
@@ -282,7 +282,7 @@ export function createAuditLog(options: {
     return true
   }
 
-  /** Whether the cluster has lost this terminal's last audit record, and perhaps more. False if already handled. */
+  /** Whether the cluster has lost this terminal's last audit record, and perhaps more. False once the loss has been handled. */
   async function hasForgotten({ auditHash, forgotten }: Sequences): Promise<boolean> {
     if (!reached || reached.lastAudit === 0) return false
     if (reached.auditHash === auditHash || reached.auditHash === forgotten) return false

@@ -20,18 +20,18 @@ export interface Terminal extends TerminalParts {
   patience: ClusterRetry
 }
 
-/** What a capability does in the core. Each has one such declaration, in the `index.ts` of its service. */
+/** Declares what a capability does in the core. Each capability has one declaration, in its service's `index.ts`. */
 export interface Capability<Needs, Gives, Routes, Kind extends TerminalKind> {
   /** Every capability runs at the counter. This lists the other kinds of terminal that also run it. */
   alsoIn?: readonly Kind[]
   /**
-   * Creates the services and subscribes to lower-level ones.
+   * Creates the capability's services and subscribes to lower-level services.
    * @param terminal includes the services of the capabilities that started before this one
    */
   start(terminal: Terminal & Needs): Gives | Promise<Gives>
   /** Settles work left open by an earlier run. Retried if the cluster is unreachable. */
   recover?(terminal: Terminal & NoInfer<Needs & Gives>): Promise<void>
-  /** The jobs start once the capability's floor has recovered, and stop with the terminal. */
+  /** The jobs start once the capability's layer (its floor) has recovered, and stop with the terminal. */
   backgroundJobs?(terminal: Terminal & NoInfer<Needs & Gives>): readonly BackgroundJob[]
   routes?(terminal: Terminal & NoInfer<Needs & Gives>): Routes
 }

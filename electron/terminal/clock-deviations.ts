@@ -34,9 +34,10 @@ export function differencesAfter(
 }
 
 /**
- * Which clocks are wrong: those that differ from the median. If the two middle clocks disagree, as with two terminals,
- * this cannot be determined and only the differences are reported.
- * @param differing the clocks that differ from this terminal's; all other running terminals agree with it
+ * Finds the clocks that are wrong, meaning that they differ from the median. If the two middle clocks disagree, for
+ * example when there are only two terminals, there is no way to tell which is wrong, so only the differences are
+ * reported.
+ * @param differing the clocks that differ from this terminal's; all other running terminals agree with this one
  */
 export function deviationsOf(
   differing: readonly Ahead[],

@@ -13,8 +13,10 @@ const atIt = new WeakSet<Connection>()
 
 /**
  * Acquires the turn, a lock that lets only one till at a time change the cluster. If the cluster is not accepting writes,
- * the task starts without it, because that cluster still needs repair. After a restore the turn is reacquired in the
- * restored cluster; a turn stored in the backup expires with its lease.
+ * the task starts without the lock, so that the cluster can still be repaired.
+ *
+ * After a restore, the turn is acquired again in the restored cluster. A turn stored in the backup expires with its
+ * lease.
  * @returns a function that releases the turn
  * @throws Refusal `CLUSTER_BUSY`, with the other till's task and user
  */
@@ -35,7 +37,7 @@ export async function takeTurn(
   }
   const take = async () => {
     const held = await connection.get(key)
-    // A turn in our own name is a leftover: nothing else runs here now.
+    // A turn held in our own name must be a leftover, because no other task is running on this till.
     if (held && keyspace.task.read(held).terminalId !== task.terminalId) throw busy(held)
     lease = await keepLease(connection, { ttlSeconds: leaseTtlSeconds, log, onLost: takeAgain })
     const { succeeded, results } = await connection.txn({

@@ -6,8 +6,9 @@ import { keyspace, prefixEnd } from '../data/keyspace'
 const tillsAtOnce = 100
 
 /**
- * The writes that ask this terminal to compare its journal with the cluster. They also ask every terminal that last
- * compared with the same cluster: a cluster that lost one terminal's sales may have lost theirs too.
+ * The writes that ask this terminal to compare its journal with the cluster. They also ask every other terminal whose
+ * last comparison was with the same cluster, because a cluster that lost one terminal's sales may have lost other
+ * terminals' too.
  */
 export async function askToCompare(
   connection: Connection,

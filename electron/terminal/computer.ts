@@ -8,7 +8,7 @@ export interface Computer {
   dataDir: string
   version: string
   home: Home
-  /** Turns the venue's computers into the cluster, starting with this one, which runs the nodes. */
+  /** Turns the venue's computers into the cluster. The first member is this computer, which currently runs the nodes. */
   share(by: string): Promise<NodeAgent>
   /** Switches from this computer's nodes to the same venue on another computer, and restarts the terminal. */
   stepDown(code: string): Promise<void>

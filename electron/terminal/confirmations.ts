@@ -1,9 +1,9 @@
 import type { Clock } from '../platform/clock'
 import type { Beat } from './presence'
 
-/** How long a confirmation is included in the admin statistics. */
+/** How long a confirmation counts towards the admin statistics. */
 const keptMs = 15 * 60_000
-/** How many recent confirmations the latency shown on every screen is based on. */
+/** How many recent confirmations are used to calculate the latency shown on every screen. */
 const latest = 15
 
 /** How long the cluster took to confirm this terminal's guarded writes. */

@@ -55,7 +55,7 @@ export async function editRecord<Value, Next extends Value | undefined>(
   const standing = async () => kind.edit(found(await connection.get(key), 'record', englishOf(what)))
   for (let tries = 0; tries < editTries; tries++) {
     const kv = await connection.get(key)
-    // Checked after the read, so that `change` never refuses an edit because of that edit's own earlier write.
+    // Check this after the read, so that `change` never refuses an edit because an earlier attempt at it was applied.
     if (operationId !== undefined && (await auditLog.wasAdministered(operationId))) return standing()
     const changed = await change(kv && kind.edit(kv))
     const isSame = unchanged(key, kv?.modRevision ?? 0)

@@ -62,9 +62,9 @@ interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalI
 }
 
 /**
- * Enrols a running terminal again, unchanged, after a restore from a backup older than its enrolment. Otherwise the
- * next new terminal would get its number.
- * @returns a function that stops this
+ * Enrols a running terminal again with the same details, if the cluster is restored from a backup that predates its
+ * enrolment. Otherwise, the next new terminal would get its number.
+ * @returns a function that stops watching for restores
  */
 export function stayEnrolled(options: StayEnrolledOptions): () => void {
   const { connection, replica, terminalId, folder, clock, log } = options
@@ -89,7 +89,10 @@ export function stayEnrolled(options: StayEnrolledOptions): () => void {
   }
 }
 
-/** How many numbers to skip after an awaited till's, in case they belong to tills that are missing from a restored backup. */
+/**
+ * How many numbers to skip after the number of a till that the cluster is waiting for. They may belong to tills that are
+ * missing from a restored backup.
+ */
 const leftToUnknown = 9
 
 async function readEnrolled(connection: Connection) {
@@ -139,11 +142,11 @@ async function ensureEnrolled(connection: Connection, terminal: StoredTerminal):
   return (await isOurs()) ?? false
 }
 
-/** How long another folder's leftover presence key under our id may take to expire. */
+/** How long a presence key that another folder left under our id can take to expire. */
 const patienceMs = 20_000
 const againMs = 250
 
-/** The ids of this folder's current run and of its previous run, whose presence key may still exist. */
+/** The ids of this folder's current and previous runs. The previous run's presence key may still exist. */
 interface Lives {
   now: string
   last: string | undefined

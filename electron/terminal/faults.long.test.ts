@@ -65,7 +65,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
       await vi.waitFor(once, { timeout: 15_000, interval: 50 })
       sold.push(sale.orderId)
     },
-    /** Resolves with how long it took until one of these is shown. */
+    /** Waits until one of these phases is shown, and returns how long that took. */
     async shows(...phases: ObservedPhase[]): Promise<number> {
       const begun = performance.now()
       await vi.waitFor(() => expect(phases).toContain(status.current.phase), {

@@ -26,7 +26,10 @@ export const olderTills = (
     )
     .sort()
 
-/** The format version that every till has supported since it was enrolled. Raising the venue to it cannot stop any of them. */
+/**
+ * The highest format version that every till has supported since it was enrolled. Raising the venue to this version
+ * cannot lock out any till.
+ */
 export const nativeFormatVersion = ({ terminals }: Pick<ReplicaState, 'terminals'>): number =>
   Math.min(
     releaseFormatVersion,
@@ -46,9 +49,9 @@ export async function reachesNow(connection: Connection, formatVersion: number):
 }
 
 /**
- * Wraps the connection so that it sends no value above the venue's format version, and no transactions at all once the
- * venue's format is newer than this release. A till that was disconnected while the version was raised therefore cannot
- * hold a seat or write a tombstone when it reconnects.
+ * Wraps the connection so that it never sends a value newer than the venue's format version. If the venue's format is
+ * newer than this release, it sends no transactions at all. So if the version was raised while a till was disconnected,
+ * that till cannot hold a seat or write a tombstone when it reconnects.
  */
 export function withinFormatVersion(connection: Connection, replica: Replica): Connection {
   const txn: Connection['txn'] = async (sent, options) => {
@@ -70,7 +73,7 @@ export function withinFormatVersion(connection: Connection, replica: Replica): C
   return Object.create(connection, { txn: { value: txn } })
 }
 
-/** Whether this failure, or its cause, is `withinFormatVersion` refusing to send a value. */
+/** Whether this failure or its cause was thrown by `withinFormatVersion` when it refused to send a value. */
 export const needsNewerFormat = (failure: unknown): boolean =>
   failure instanceof ClusterFailure
     ? failure.reason === 'house-older'

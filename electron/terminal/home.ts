@@ -2,7 +2,7 @@ import type { RunBy } from '#shared/cluster/run-by'
 import type { RestartableCluster } from '../cluster/etcd/local'
 import type { NodeAgent } from '../cluster/node-agent'
 
-/** Where the venue's data lives. Do not cache it: it changes on a running till when the computers become the cluster. */
+/** Where the venue's data is stored. Do not cache this, because it changes at runtime when the computers form a cluster. */
 export interface Home {
   readonly runBy: RunBy
   /** The nodes, if this application runs them. */

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../data/replica'
 
-/** The till in whose process a terminal runs: its host if it is unattended, or else the terminal itself. */
+/** Returns the till whose process runs a terminal. That is the host for an unattended terminal, or else the terminal itself. */
 export const hostOf = ({ terminals }: Pick<ReplicaState, 'terminals'>, terminalId: string): string =>
   terminals.get(terminalId)?.hostedBy ?? terminalId
 

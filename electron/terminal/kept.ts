@@ -5,9 +5,9 @@ export interface PersistedValue<T> {
   write(value: T): Promise<void>
 }
 
-/** Values that this terminal persists across restarts, by id. */
+/** Values that this terminal persists across restarts, keyed by id. */
 export interface KeptEach<T> {
-  /** Rejects for a value that cannot be read. */
+  /** Rejects if the value cannot be read. */
   read(id: string): Promise<T | undefined>
   ids(): Promise<string[]>
   write(id: string, value: T): Promise<void>

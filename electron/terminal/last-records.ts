@@ -2,7 +2,7 @@ import { type AuditRecord, keyspace, prefixEnd } from '../data/keyspace'
 import { auditPart } from '../data/keyspace/audit-chain'
 import type { Uses } from './uses'
 
-/** This till's most recent audit records, oldest first. At startup they show what the till did just before it stopped. */
+/** This till's latest audit records, oldest first. At startup, they show what the till was doing when it stopped. */
 export async function lastRecords(
   { auditLog, connection, terminalId }: Uses<'auditLog' | 'connection' | 'terminalId'>,
   count: number,

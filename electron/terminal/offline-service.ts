@@ -3,8 +3,8 @@ import type { SessionUser } from '#shared/users/session-contract'
 import type { Terminal } from './capability'
 
 /**
- * The parts that an offline service starts with. An offline service is the part of a capability that works from the
- * till's own files before the cluster has responded. It is passed to the capability once the terminal is up.
+ * The dependencies that an offline service starts with. An offline service is the part of a capability that works from
+ * the till's own files before the cluster has responded. The service is passed to its capability once the terminal is up.
  */
 export type OwnFiles = Pick<Terminal, 'ownDir' | 'clock' | 'log' | 'running'>
 

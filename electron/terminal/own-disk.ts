@@ -6,7 +6,7 @@ import { systemClock } from '../platform/clock'
 import type { Log } from '../platform/logging/log'
 import { open, rm } from '../platform/os/file-system'
 
-/** About the size of a large sale's write. Random, because a file system may store zeros without using any space. */
+/** Test data, about as large as a big sale. It is random because a file system may store zeros without using any space. */
 const trial = randomBytes(16_384)
 
 /** Other errors, such as a virus scanner locking the new file, do not affect the journal, which is already open. */

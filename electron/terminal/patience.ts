@@ -20,13 +20,13 @@ export interface ClusterRetry {
   untilReachedOrMended(work: () => Promise<void>): Promise<void>
 }
 
-/** For a terminal that a user is watching start: it waits for the cluster and shows that it is waiting. */
+/** Waits for the cluster, and shows that it is waiting. Used when someone is watching the terminal start. */
 export const patient = (options: { status: StatusBoard; signal: AbortSignal; log: Log }): ClusterRetry => ({
   untilReached: work => untilReached(work, options),
   untilReachedOrMended: work => untilReachedOrMended(work, options),
 })
 
-/** For a terminal that fails to start if the cluster fails. The caller restarts it when needed. */
+/** Fails the terminal's startup if the cluster fails. The caller restarts the terminal when needed. */
 export const impatient: ClusterRetry = { untilReached: work => work(), untilReachedOrMended: work => work() }
 
 /** Retries for as long as the cluster is unreachable, since a till may be switched on before the machines it uses. */

@@ -10,9 +10,9 @@ import type { Uses } from './uses'
 
 /** A till that sends no heartbeat for this long is considered gone. */
 const leaseTtlSeconds = 15
-/** Every beat is a guarded write through the whole cluster. It also shows every till that its watch is alive. */
+/** Every heartbeat is a guarded write through the whole cluster. It also lets every till see that its watch is working. */
 const beatEveryMs = 2_000
-/** Retry sooner after an unconfirmed beat, because the beat decides the till's selling status. */
+/** Retry sooner after an unconfirmed heartbeat, because the heartbeat determines whether the till can sell. */
 const beatAgainMs = 500
 
 /** The result of the last heartbeat. */
@@ -30,7 +30,7 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
   life?: string
   /** The id of the previous run. */
   lastLife: PersistedValue<string>
-  /** This application runs the nodes. */
+  /** Whether this application runs the nodes. */
   runsNodes?(): boolean
   version?: string
   onBeat(beat: Beat): void
@@ -70,7 +70,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
       const claim = { ...who(), leaseId: kept.leaseId }
       revision = await claimPresence(connection, claim, lives, clock)
     } catch (error) {
-      // Stop renewing the lease, or a presence key whose response was lost would remain forever.
+      // Stop renewing the lease. Otherwise, a presence key that was written without a response would remain forever.
       void kept.close()
       throw error
     }
@@ -89,7 +89,8 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
           compare: [unchanged(key, revision)],
           success: [put(key, value, { leaseId })],
         })
-        // An unanswered heartbeat changed the key, or the lease expired. Claim the key again, which checks its owner.
+        // Either an unanswered heartbeat changed the key or the lease expired. Claim the key again, which also checks its
+        // owner.
         if (result.succeeded) revision = result.revision
         else await stand()
       }

@@ -12,9 +12,10 @@ import type { Uses } from './uses'
 const { presence, terminal, ledger: sequences, config } = keyspace
 
 /**
- * Raises the venue's data format version in one transaction, by default to this release's. It rewrites every till's
- * record at the new `v`, which stops an older till from starting before it settles anything. It also rewrites every
- * terminal's sequences, so that sales from an older till that was merely disconnected are refused.
+ * Raises the venue's data format version in one transaction. The default target is this release's version.
+ *
+ * Every till's record is rewritten with the new `v`, so an older till stops during startup, before it settles anything.
+ * Every terminal's sequences are rewritten too, so sales from an older till that was merely disconnected are refused.
  * @throws Refusal `OLDER_TILLS`, `EDITED_MEANWHILE`
  */
 export function raiseFormatVersion(
@@ -42,9 +43,9 @@ export function raiseFormatVersion(
 }
 
 /**
- * Raises the venue to the required format version, if every till has supported it since it was enrolled.
+ * Raises the venue to the required format version, if every till has supported that version since being enrolled.
  * @returns whether the venue is now at that version
- * @throws Refusal those of `raiseFormatVersion`
+ * @throws Refusal any refusal from `raiseFormatVersion`
  */
 export async function raiseFor(
   options: EditOptions & Uses<'replica'>,
@@ -91,7 +92,7 @@ async function raising(
   }
 }
 
-/** The keys under `prefix`, and a compare that checks that none has been created or changed since. */
+/** Reads the keys under `prefix`. Also returns a compare that fails if any key there has since been created or changed. */
 async function readAll(connection: Connection, prefix: string) {
   const rangeEnd = prefixEnd(prefix)
   const { kvs, revision } = await connection.range(prefix, rangeEnd)

@@ -7,11 +7,11 @@ import type { Uses } from './uses'
 const restFactor = 4
 const longestRestMs = 2_000
 
-/** Feeds for data that the replica does not keep. They reread the cluster after each relevant change. */
+/** Creates feeds for data that the replica does not keep. They reread the cluster after each relevant change. */
 export function readingAgain({ replica }: Uses<'replica'>) {
   const wakers = new Set<() => void>()
   return {
-    /** For a local change that is not visible in the cluster. */
+    /** Call this after a local change that is not visible in the cluster. */
     refresh(): void {
       for (const wake of wakers) wake()
     },

@@ -25,14 +25,14 @@ export function refusalOf(failure: ClusterFailure): Refusal {
   return new Refusal('CLUSTER_REFUSED', { why: mayNot ? 'not-allowed' : 'not-accepted' }, because)
 }
 
-/** Whether `error` means that a message may have been applied, or may still be. */
+/** Whether `error` means that a request may have been applied, or may still be applied later. */
 export function isUnanswered(error: unknown): error is ClusterFailure {
   return error instanceof ClusterFailure && error.kind === 'outcome-unknown'
 }
 
 /**
- * Turns a cluster failure into `outcome-unknown`. Use it while a copy of an earlier attempt may still arrive: this
- * attempt changed nothing, but the earlier one still can.
+ * Turns a cluster failure into `outcome-unknown`. Use this when an earlier attempt may still arrive, because that attempt
+ * can take effect even though this one changed nothing.
  */
 export function unknownAfter(error: unknown): unknown {
   if (!(error instanceof ClusterFailure) || error.kind === 'outcome-unknown') return error

@@ -1,7 +1,7 @@
 import type { Domain, ProcedureName, Service } from '#shared/contract/service'
 import type { SessionUser } from '#shared/users/session-contract'
 
-/** The user behind a call that writes, and who approved it. Managers and admins approve their own steps. */
+/** The user who makes a call that writes, and who approved the call. Managers and admins approve their own steps. */
 export interface Caller extends SessionUser {
   approvedBy: string | undefined
   /** The reason given by a cashier who works alone and has approved their own step. */

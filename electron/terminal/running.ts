@@ -1,4 +1,4 @@
-/** The running parts. They are closed in the reverse order of their start. */
+/** The running parts. They are closed in the reverse of the order in which they started. */
 export class Running {
   private readonly stops: (() => void | Promise<void>)[] = []
 

@@ -19,7 +19,10 @@ type AddCapabilities<List, Kind, Has> = List extends readonly [
     : AddCapabilities<Rest, Kind, Has>
   : Has
 
-/** A terminal with its capabilities' services and routes, or an error name if a capability is listed before one it needs. */
+/**
+ * A terminal with its capabilities' services and routes. If a capability is listed before one that it needs, this type is
+ * an error name instead.
+ */
 export type Started<List extends Floors, Kind extends TerminalKind, Base extends Terminal> = AddCapabilities<
   Flat<List>,
   Kind,

@@ -12,7 +12,7 @@ import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
 import { type Confirmations, createConfirmations } from './confirmations'
 import type { Beat } from './presence'
 
-/** The replica is stale when it has not shown this terminal's own heartbeat for this long. */
+/** The replica counts as stale if this terminal's own heartbeat has not appeared in it for this long. */
 const staleAfterMs = 10_000
 const lookEveryMs = 1_000
 
@@ -26,7 +26,7 @@ export interface StatusBoard {
   starting(doing: Message): void
   /** Reports why this terminal's own nodes failed to start. A user has to decide what to do. */
   notStarted(why: Message): void
-  /** Reports that no node admits this terminal, with each node's reason. Without `nodes`, its access was permanently revoked. */
+  /** Reports that no node admits this terminal, with each node's reason. Omit `nodes` if access was permanently revoked. */
   keptOut(nodes?: TerminalStatus['nodes']): void
   beat(beat: Beat): void
   /** Reports the result of the latest check of this terminal's disk. */
@@ -40,8 +40,8 @@ export interface StatusBoard {
    */
   afterLastWindow(isForAudience?: boolean): 'end' | 'ask' | 'stay'
   /**
-   * For a host that can keep its last window open: shows the confirmation prompt in that window, if one is needed.
-   * @returns whether it did
+   * Shows the confirmation prompt in the last window, if a prompt is needed. For hosts that can keep that window open.
+   * @returns whether the prompt was shown
    */
   askBeforeClosing(): boolean
   stayOpen(): void
@@ -69,7 +69,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   const feed = new Feed<TerminalStatus, TerminalStatus>(() => ({ epoch, revision: changes, value: status }))
   const confirmations = createConfirmations(clock)
   const stops: (() => void)[] = []
-  /** The last beat, if it failed, and the number of failures in a row. */
+  /** The last heartbeat, if it failed, and the number of failures in a row. */
   let failing: (Failing & { times: number }) | undefined
   /** The heartbeat that found the store full. Kept until a heartbeat is confirmed or refused for another reason. */
   let full: typeof failing
@@ -81,10 +81,10 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   let isRecovering = false
   let ownBeatSeenAt = clock.monotonic()
   let look = () => {}
-  /** The other running tills; undefined unless this one runs their nodes. */
+  /** The other running tills. Undefined unless this till runs their nodes. */
   let sellingByUs = (): string[] | undefined => undefined
 
-  /** When selling stopped, if it has not resumed. The reason may have changed since. */
+  /** The time at which selling stopped, if it has not resumed. The reason may have changed since then. */
   let stoppedAt: string | undefined
   const begin = (phase: TerminalPhase): string => {
     const now = new Date(clock.now()).toISOString()
@@ -173,7 +173,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           if (touched.presences.size > 0) {
             const own = { terminalId, nowMs: clock.now() }
             const { presences } = replica.state
-            // Reloaded heartbeats, as after a failover, may be stale ones from a dead till.
+            // Heartbeats that were reloaded, for example after a failover, may be stale ones from a dead till.
             differing = touched.anew ? [] : differencesAfter(differing, touched.presences, presences, own)
             set({
               clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
@@ -198,7 +198,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         const ofNodes = staysFull ? 'full' : phaseOf(health.quorum, failing, silent, stale)
         const ofCluster = isShutOut ? 'kept-out' : ofNodes
         const isFresh = ofCluster === 'selling' || ofCluster === 'electing'
-        // A full disk also stops the nodes on it, so it takes priority. Recovery needs a cluster that accepts writes.
+        // A full disk also stops the nodes on it, so that fault takes priority. Recovery needs a cluster that accepts
+        // writes.
         const waits = isRecovering && (isFresh || ofCluster === 'stale')
         const phase = diskFault ?? (waits ? 'recovering' : ofCluster)
         const confirmMs = confirmations.nowMs
@@ -237,7 +238,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
 
 type TerminalPhase = TerminalStatus['phase']
 
-/** The till's current phase, checking the worst conditions first. */
+/** Determines the till's current phase, checking the worst conditions first. */
 function phaseOf(
   quorum: HealthWatch['quorum'],
   failing: (Failing & { times: number }) | undefined,
@@ -263,8 +264,8 @@ function nodeOf({ name, endpoint, votes, status, findings }: MonitoredNode): Ter
 }
 
 /**
- * The terminal that runs the nodes, according to the heartbeats. If it has signed off, the last known one.
- * @param takesBeats whether a running terminal can maintain its presence, which it cannot on a full store
+ * The terminal that runs the nodes, according to the heartbeats. If it has shut down, returns the last one known.
+ * @param takesBeats whether a running terminal can maintain its presence, which is impossible when the store is full
  */
 function nodesAtAfter(
   before: TerminalStatus['nodesAt'],

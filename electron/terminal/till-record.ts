@@ -2,7 +2,7 @@ import { keyspace, type StoredTerminal } from '../data/keyspace'
 import type { Actor } from './audit-log'
 import { type EditOptions, editRecord, found, type RecordChange } from './edit-record'
 
-/** Edits a till's permanent record. @throws Refusal `NOT_FOUND`, and those of `editRecord` */
+/** Edits a till's permanent record. @throws Refusal `NOT_FOUND`, or any refusal from `editRecord` */
 export function editTill(
   options: EditOptions,
   by: Actor,

@@ -2,9 +2,9 @@ import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../data/replica'
 
 /**
- * The venue's time, in milliseconds since the epoch: the median of the clocks in the running terminals' heartbeats (of
- * two, the earlier). So one till with a wrong clock cannot open a sale early, end it, or stop selling. Without
- * heartbeats, this terminal's clock is used.
+ * The venue's time, in milliseconds since the epoch. This is the median of the clocks in the running terminals'
+ * heartbeats, or the earlier of the two middle ones. One till with a wrong clock therefore cannot open or end a sale
+ * early, or stop selling. If there are no heartbeats, this terminal's clock is used.
  */
 export function venueClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   const clocks = [...presences.values()].map(({ clock }) => Date.parse(clock)).sort((a, b) => a - b)
@@ -12,8 +12,8 @@ export function venueClockMs(presences: ReplicaState['presences'], nowMs: number
 }
 
 /**
- * The age of the order's timestamp `at`, in milliseconds. Uses the clock of the terminal that wrote it, since that clock
- * may be wrong; or the venue's clock, if that terminal is not running.
+ * The age of the order's timestamp `at`, in milliseconds. It is measured on the clock of the terminal that wrote the
+ * timestamp, since that clock may be wrong. If that terminal is not running, the venue's clock is used.
  */
 export function agoMs(
   { terminalId: madeAt, steps = [] }: Pick<Order, 'terminalId' | 'steps'>,
@@ -33,8 +33,8 @@ export function agoMs(
 }
 
 /**
- * The earliest time among this terminal's clock and the last heartbeats of all live terminals. Any deadline before it has
- * passed on every clock, so a wrong clock can make an expiry late, but never early.
+ * The earliest time shown by this terminal's clock or by any live terminal's last heartbeat. A deadline before this time
+ * has passed on every clock, so a wrong clock can make an expiry late, but never early.
  */
 export function slowestClockMs(presences: ReplicaState['presences'], nowMs: number): number {
   let slowest = nowMs

@@ -14,6 +14,6 @@ export function dayAt(state: ReplicaState, atMs: number): string {
   return new Date(known.momentOf(atMs).day * dayMs).toISOString().slice(0, 10)
 }
 
-/** Today's business day by the venue's clock, so that one till with a wrong clock changes nothing. */
+/** Today's business day according to the venue's clock, so that one till with a wrong clock has no effect. */
 export const venueToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
   dayAt(state, venueClockMs(state.presences, clock.now()))

@@ -1,4 +1,4 @@
-/** `npm run dev [-- flags]` serves the page with hot reload, and runs a till behind it that restarts when its code changes. */
+/** `npm run dev [-- flags]` serves the page with hot reload. It also runs a till, which restarts when its code changes. */
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'

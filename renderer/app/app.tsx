@@ -30,14 +30,14 @@ const FirstStartScreen = loadedLater(
   Nothing,
 )
 
-/** Rarely needed, and it pulls in the forms from the cluster screens. */
+/** Loaded on demand, because it is rarely needed and pulls in the forms from the cluster screens. */
 const KeptOutScreen = loadedLater(
   'KeptOutScreen',
   () => import('../features/tills/kept-out/kept-out-screen'),
   Nothing,
 )
 
-/** Needed even more rarely. */
+/** Loaded on demand, because it is very rarely needed. */
 const RescueScreen = loadedLater(
   'RescueScreen',
   () => import('../features/backups/rescue/rescue-screen'),
@@ -174,8 +174,8 @@ function NotStarted({ status }: { status: TerminalStatus | undefined }) {
 }
 
 /**
- * Keeps both path and query after the `#`: `#/reports/by-event?period=today`. The router's own hook puts the query
- * before the `#`, where it would persist across screens.
+ * Keeps both the path and the query after the `#`, as in `#/reports/by-event?period=today`. The router's own hook puts
+ * the query before the `#`, where it would persist across screens.
  */
 function useHashAddress(): [string, typeof navigate] {
   const [whole] = useHashLocation()

@@ -89,7 +89,7 @@ function Clocks({ deviations: all }: { deviations: TerminalStatus['clockDeviatio
   )
 }
 
-/** A reloaded window reconnects almost immediately, and such a brief outage does not justify a banner that shifts the layout. */
+/** A reloaded window reconnects almost immediately. Such a brief outage does not justify a banner that shifts the layout. */
 const blinkMs = 600
 
 function Disconnected({ since }: { since: number }) {
@@ -112,10 +112,10 @@ function NoQuorum({ status }: { status: TerminalStatus }) {
   const timeZone = useTimeZone()
   const text = appText.noQuorum
   const { answering: up, all } = answering(status)
-  // When the venue's computers form the cluster, the topology already reports when too few are on, and detects sooner
-  // when one is back.
+  // When the venue's computers form the cluster, the topology already reports when too few are on. It is also quicker to
+  // detect that a computer is back.
   const shared = useComputers(({ topology }) => (topology?.isShared ? topology : undefined))
-  // Node health is polled less often than writes are tested, so failed nodes may still look healthy.
+  // Node health is polled less often than the test write is made, so failed nodes may still look healthy.
   const isShort = !shared && up < Math.max(1, majorityOf(all))
   const ownId = useTerminal(state => state.welcome?.terminalId)
   // Node names and counts are only useful to an admin.

@@ -2,7 +2,7 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTerminal } from '../stores/terminal'
 import { useConnection } from '../transport'
 
-/** Whether this till can sell, for the chip and the banners. If several states apply, the worst wins. */
+/** Whether this till can sell, as shown in the status chip and the banners. If several states apply, the worst wins. */
 export type ClusterState =
   | { is: 'disconnected'; since: number }
   | { is: 'unknown' }

@@ -11,7 +11,7 @@ export function showNote(sentence: string): void {
   hiding = setTimeout(() => useNote.setState({}, true), shownMs)
 }
 
-/** A message from the desktop application that needs no dialog, such as where it saved a file. */
+/** A message from the desktop application that needs no dialog, such as where a file was saved. */
 export function DesktopNote() {
   const { sentence } = useNote()
   if (!sentence) return null

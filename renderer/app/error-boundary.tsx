@@ -8,7 +8,7 @@ interface ErrorBoundaryState {
 
 /**
  * Confines a crash to its screen, so that the rest of the page keeps working. Reopening the screen reloads the page,
- * because the screen's script may be missing after an update of the application. The basket survives the reload.
+ * because the screen's script may be missing after an application update. The basket survives the reload.
  */
 export class ErrorBoundary extends Component<{ children: ReactNode }, ErrorBoundaryState> {
   override state: ErrorBoundaryState = { error: undefined }

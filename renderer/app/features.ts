@@ -42,7 +42,7 @@ const declared = import.meta.glob<Feature>('../features/*/index.ts', { eager: tr
 /** The declarations of all capabilities. A new folder under `features` is picked up automatically. */
 export const features: readonly Feature[] = [offices, ...Object.values(declared)]
 
-/** The screens that a user may open, in navigation order. */
+/** The screens that a user is allowed to open, in navigation order. */
 export function screensFor({ role, presenter }: SessionUser): readonly Screen[] {
   return inOrder(features.flatMap(({ screens = [] }) => screens)).filter(({ needs }) =>
     needs === 'organiser' ? presenter !== undefined : presenter === undefined && mayCall(needs, role),

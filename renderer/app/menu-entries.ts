@@ -20,7 +20,8 @@ export async function leave() {
   try {
     await signOut()
   } catch (failure) {
-    // The page has dropped the session either way, and an unreachable terminal drops it when the connection closes.
+    // Ignore the failure: the page has already dropped the session, and an unreachable terminal drops it when the
+    // connection closes.
     if (!isCallFailure(failure)) throw failure
   }
 }

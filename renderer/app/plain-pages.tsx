@@ -2,7 +2,7 @@ import { PlainPage } from '../ui/plain-page'
 import { Spinner } from '../ui/spinner'
 import { appText, commonText } from '../ui/text'
 
-/** The page has no access key, or the wrong one for this terminal. Explains how to get the right one. */
+/** Shown when the page has no access key, or the wrong key for this terminal. Explains how to get the right one. */
 export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {
   const { title, body } = appText[why]
   return (
@@ -13,7 +13,7 @@ export function WrongAddress({ why }: { why: 'noKey' | 'foreignKey' }) {
   )
 }
 
-/** Shown during the initial connection, but only once that has taken 200 ms. */
+/** Shown during the initial connection, but only after 200 ms. */
 export function Connecting() {
   return (
     <div className="h-full animate-appear" role="status">

@@ -70,7 +70,7 @@ export function Shell({ user }: { user: SessionUser }) {
   )
 }
 
-/** Shown beside every screen except the counter, which shows the exercises under its event list. */
+/** Shown beside every screen except the counter, where the exercises appear under the event list. */
 function ExerciseColumn() {
   const [isCounter] = useRoute('/counter/*?')
   if (isCounter) return null

@@ -23,7 +23,7 @@ const ReadyButton = loadedLater(
   Nothing,
 )
 
-/** Offers managers and admins the readiness check before the doors open. */
+/** Offers managers and admins the readiness check, which is run before the doors open. */
 function ReadyFooter() {
   if (!mayCall('manager', useUser()?.role)) return null
   return (
@@ -59,7 +59,7 @@ export function StatusChip() {
   const holders = holdersOf(topology)
   const isShort = lacksThirdVoter(topology?.computers)
   const { tone, box } = looks[state.is]
-  // Only admins see nodes and milliseconds, since only they can act on them.
+  // Only admins see node details and timings, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)
   const isIncomplete = useMissing(
     ({ sales, conflicts, tills }) => sales.length + conflicts.length + tills.length > 0,

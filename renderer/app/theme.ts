@@ -10,7 +10,7 @@ export const useTheme = create<{ theme: Theme }>(() => ({ theme: storedTheme() }
 
 /** Keeps the page's theme in step with the user's choice and the system theme. Printouts always use the light theme. */
 export function applyTheme(): void {
-  // Printing changes the system theme that the page sees, and this must not reapply the dark theme.
+  // Printing changes the system theme that the page sees. That change must not cause the dark theme to be reapplied.
   let isPrinting = false
   const apply = () => {
     const { theme } = useTheme.getState()

@@ -4,7 +4,7 @@ import { commonText } from '../ui/text'
 
 /** The style of the button that shows the signed-in user. */
 export const userLook =
-  '-mr-2 flex min-w-8 shrink-100 items-center gap-2 rounded-control px-2 py-1 text-left outline-offset-0 transition-colors hover:bg-hover'
+  '-mr-2 flex min-w-8 shrink-10000 items-center gap-2 rounded-control px-2 py-1 text-left outline-offset-0 transition-colors hover:bg-hover'
 
 export function UserName({ user }: { user: SessionUser }) {
   return (

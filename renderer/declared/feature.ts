@@ -9,9 +9,9 @@ import type { Overlay } from '../ui/overlay'
 import type { laterText } from '../ui/text/later'
 
 /**
- * Declares what a capability adds to the page. Each capability exports one as `feature` from the `index.ts` in its
- * folder, where it is discovered automatically. That file is part of the initial bundle, so it loads its components with
- * `loadedLater`. The gallery states are next to it, in `gallery.ts`.
+ * Declares what a capability adds to the page. Each capability exports its declaration as `feature` from the `index.ts`
+ * in its folder, where it is discovered automatically. That file is part of the initial bundle, so it loads its
+ * components with `loadedLater`. The gallery states are in `gallery.ts` in the same folder.
  */
 export interface Feature {
   screens?: readonly Screen[]
@@ -41,7 +41,7 @@ interface Findable {
 
 interface ConditionalContribution extends OrderedContribution {
   needs: RequiredRole
-  /** A hook for an extra condition. The component's code is not loaded until it returns true. */
+  /** A hook for an extra condition. The component's code is not loaded until the hook returns true. */
   useIsShown?(): boolean
 }
 
@@ -66,14 +66,17 @@ export interface Station {
   Component: ComponentType
 }
 
-/** A page in the side navigation of Manage, Cluster or Admin. Its path begins with that screen's. */
+/** A page in the side navigation of Manage, Cluster or Admin. Its path begins with that screen's path. */
 export interface SidePage {
-  /** The path after the `#`. A page with subpaths ends it with `/*?`. */
+  /** The path after the `#`. It ends with `/*?` if the page has subpaths. */
   path: string
   help: ManualPage
   /** For a page without a navigation entry, the path of the entry to highlight while it is open. */
   partOf?: string
-  /** A page without an entry is reached only through links. It takes precedence over a page whose path pattern also matches. */
+  /**
+   * A page without an entry is reached only through links. Such a page takes precedence if another page's path pattern
+   * also matches.
+   */
   entry?: OrderedContribution &
     Findable & {
       group: keyof LazyTexts['manageText']['groups']
@@ -85,41 +88,41 @@ export interface SidePage {
 
 export type SettingsPageName = keyof LazyTexts['settingsText']['pages']
 
-/** A card on one of the settings pages. `also` identifies it in the page's URL. */
+/** A card on one of the settings pages. The value of `also` identifies the card in the page's URL. */
 export interface SettingDeclaration extends OrderedContribution, Findable {
   page: SettingsPageName
   needs: RequiredRole
-  /** The card's section of the catalogue. The palette finds the card by any label in it. */
+  /** The card's section of the catalogue. The palette finds the card by any label in that section. */
   words(words: LazyTexts): { title: string }
-  /** Synonyms for individual fields, by label key. */
+  /** Synonyms for individual fields, indexed by label key. */
   fieldWords?(words: LazyTexts): Record<string, string>
   /** The venue's own name for the item, such as the name of its fee. */
   ownName?(): string | undefined
-  /** Whether the palette offers the card, if only some venues have it. */
+  /** Whether the palette offers the card. Set this if only some venues have the card. */
   isOffered?(): boolean
   Component: ComponentType
 }
 
-/** An action that the palette offers to users who may open the screen at its path. */
+/** An action that the palette offers to users who are allowed to open the screen at the action's path. */
 export interface FeatureAction extends Partial<Findable> {
   name(words: LazyTexts): string
   path: string
   /** Set this if the action needs a higher role than its screen. */
   needs?: RequiredRole
-  /** Runs before the path opens. */
+  /** Runs before navigating to the path. */
   prepare?(): void
 }
 
 /** A row on each performance's card in Front of house, and the page that it opens. */
 export interface EveningTopic extends OrderedContribution {
-  /** The last part of its path. See `tonightPath`. */
+  /** The last part of the page's path. See `tonightPath`. */
   path: string
   name(words: LazyTexts): string
   help: ManualPage
   needs: RequiredRole
   /**
-   * The page's shortcut for the action that the summary prompts for. On the overview, it opens the page for a performance
-   * where that action is due.
+   * The shortcut for the action that the summary suggests. On the overview, the shortcut opens this page for a
+   * performance where that action is due.
    */
   keys?: `Alt+${string}`
   /** After a cancellation, the page only links to the affected customers. */
@@ -152,9 +155,9 @@ export interface MenuEntry extends ConditionalContribution {
 export interface Dialog {
   name: Overlay
   Component: ComponentType
-  /** Buffers keystrokes until its code has loaded, because they are meant for it. */
+  /** Buffers keystrokes while the dialog's code is loading, because they are meant for the dialog. */
   keysWait?: true
-  /** It can also be opened when no user is signed in. */
+  /** The dialog can also be opened when no user is signed in. */
   isForAnybody?: true
 }
 

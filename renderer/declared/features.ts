@@ -1,7 +1,7 @@
 import { createContext, use, useMemo } from 'react'
 import type { Feature } from './feature'
 
-/** The declarations of all capabilities. The application provides them. */
+/** The declarations of all capabilities, provided by the application. */
 export const Features = createContext<readonly Feature[]>([])
 
 /** All items of one kind that the capabilities declare. */

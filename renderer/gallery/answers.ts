@@ -22,7 +22,10 @@ export function recordingFor({ names = {}, hasBasket, change }: GalleryState): R
   return recording
 }
 
-/** Each procedure's response in a state. A function computes it from the input; for a feed, the response is its only item. */
+/**
+ * The response to each procedure in a gallery state. If the value is a function, it computes the response from the input.
+ * A feed yields the response as its only item.
+ */
 export function answersIn(state: GalleryState): Record<string, unknown> {
   const { answers, seated, standing, basket, reports } = recordingFor(state)
   const user = answers['users.list'].find(({ role }) => role === (state.role ?? 'admin'))

@@ -4,8 +4,8 @@ import { markOf } from '#shared/drawers/shift'
 import { first } from './first'
 
 /**
- * Records an evening with two trays: the first is handed over, counted 20 short and closed, while the second is in the
- * till.
+ * Records an evening with two trays. The first is handed over, found to be 20 short and closed, while the second stays in
+ * the till.
  * @param sell makes a cash sale
  * @returns the responses for the Cash drawer screen while the first tray is waiting to be counted
  */

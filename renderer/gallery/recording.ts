@@ -14,7 +14,7 @@ export type Recording = Awaited<ReturnType<typeof record>>
 const snapshot = async <Item extends { kind: string }>(feed: Promise<AsyncIterable<Item>>) =>
   (await first(feed)) as Extract<Item, { kind: 'snapshot' }>
 
-/** @param till signed in as an admin */
+/** @param till a client that is signed in as an admin */
 export async function record(till: TerminalClient) {
   const events = await snapshot(till.events.feed({}))
   const inventoryOf = (name: string) =>
@@ -116,7 +116,7 @@ async function ofCluster(till: TerminalClient) {
 /** Enough rows to fill a table and to cover a week by hour. */
 const rowsKept = 90
 
-/** Every report for the last 28 days. Reports that need an event use this one. */
+/** Runs every report for the last 28 days. Reports that need an event use `eventId`. */
 async function reportsOf(till: TerminalClient, eventId: string) {
   const ofEvent = ['seats', 'seats-packed', 'pace', 'settlement']
   const ofRun: ReportName[] = ['run-dates', 'run-zones', 'run-prices', 'run-weekdays', 'run-seats']

@@ -1,4 +1,4 @@
-/** The real page in one state: `screen.html?state=counter/full&theme=dark&language=de`. */
+/** Renders the real page in one gallery state: `screen.html?state=counter/full&theme=dark&language=de`. */
 import './fonts.css'
 import { type AnyContractProcedure, getEventIteratorSchemaDetails } from '@orpc/contract'
 import type { z } from 'zod'
@@ -33,7 +33,7 @@ function lineOf(answers: Record<string, unknown>): TransportConnection {
   return { link: { call }, broken: new AbortController().signal, close() {} }
 }
 
-/** A feed that stays open after its one item. */
+/** A feed that stays open after yielding its only item. */
 async function* only(item: unknown) {
   yield item
   await new Promise(() => {})

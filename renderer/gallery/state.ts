@@ -6,7 +6,10 @@ import type { Recording } from './recording'
 
 /** One state of one screen: the recording plus overrides. */
 export interface GalleryState {
-  /** `:seated` and `:standing` are the recorded events; `:order` and `:shift` are the recorded order and shift. */
+  /**
+   * The screen's path. `:seated` and `:standing` stand for the recorded events, and `:order` and `:shift` for the
+   * recorded order and shift.
+   */
   path: string
   /** Shows the kiosk instead of the staff UI, with this customer using it. */
   guest?(recording: Recording): Partial<KioskState>

@@ -33,7 +33,7 @@ export const followTerminal = (till: TillController, { orders, selling }: Termin
 
 const isFree = (state: TillState) => state.sale.step === 'open' && !isTillInUse(state)
 
-/** Sends a sale's id to the terminal with its first ticket. If that fails, paying just takes a moment longer. */
+/** Sends a sale's id to the terminal when its first ticket is added. If this fails, payment just takes a moment longer. */
 function prepareSales({ useTill }: TillController, selling: TerminalClient['selling']) {
   return useTill.subscribe(({ orderId, picks }, before) => {
     if (orderId === undefined && picks.length > before.picks.length) useTill.setState({ orderId: newId() })
@@ -45,7 +45,7 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
   const isCancelled = ({ eventId }: { eventId: string }) =>
     useEvents.getState().byId.get(eventId)?.status === 'cancelled'
   return [
-    // Hold the picks as soon as few places are left, so that the last places are promised to only one customer.
+    // Hold the picks as soon as only a few places are left, so that the last places are not promised to two customers.
     useInventory.subscribe(() => void places.holdLast()),
     useEvents.subscribe(() => void places.holdLast()),
     useTill.subscribe(() => dropForeignGoods(useTill, currentBasket()?.currency, notify)),
@@ -79,7 +79,7 @@ function followBasket({ useTill, places, quoting, devicePayments, currentBasket,
 function followLastSale({ useTill, useExchange, undoing }: TillController, orders: OrderViewClient) {
   const show = (order: Order) => {
     const { lastSale, undo } = useTill.getState()
-    // Skip this till's own undo, which reports its result itself.
+    // Ignore this till's own undo, which reports its own result.
     if (lastSale?.orderId !== order.orderId || undo?.is === 'sending') return
     const now = lastSaleNow(lastSale, order)
     if (JSON.stringify(now) !== JSON.stringify(lastSale)) useTill.setState({ lastSale: now })
@@ -168,7 +168,7 @@ function followExchange(
   ]
 }
 
-/** Calls `show` with the order whose id is in `store`, initially and on every change, while a user is signed in. */
+/** While a user is signed in, calls `show` with the order whose id is in `store`, once initially and then on every change. */
 function followOrder<State>(
   orders: OrderViewClient,
   store: StoreApi<State>,

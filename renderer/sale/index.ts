@@ -32,9 +32,9 @@ import type { TillMemory } from './till-store'
 import { createTillStore } from './till-store'
 
 /**
- * Creates a till: one customer's basket, with payment, exchange and undo. It renders nothing, and subscribes to no feeds
- * until it is passed to `followTerminal`.
- * @param memory preserves the till across a page reload; each till needs its own
+ * Creates a till, which manages one customer's basket, payment, exchange and undo. It renders nothing, and does not
+ * subscribe to any feeds until it is passed to `followTerminal`.
+ * @param memory the storage that preserves the till across a page reload. Each till needs its own.
  */
 export function createTill({ selling, baskets, orders, cardTerminal }: TerminalClient, memory: TillMemory) {
   const till = createTillStore(memory)

@@ -11,7 +11,7 @@ export interface RetryStatus {
   tries: number
   /** Epoch milliseconds; undefined while a query is in flight. */
   nextTryAt?: number | undefined
-  /** Why the last query failed, if waiting alone will not help. */
+  /** Why the last query failed. Set only if waiting will not be enough to fix the problem. */
   why?: string | undefined
 }
 
@@ -27,7 +27,7 @@ export interface TrackedCall<Answer> {
 
 export type CallOutcome<Answer> = { answer: Answer; wasLost: boolean } | { refused: unknown }
 
-/** The outcome of a step on an order. `refused` is the reason it failed, if the terminal gave one. */
+/** The outcome of a step on an order. `refused` is the reason why the step failed, if the terminal gave one. */
 export type StepEnd = { how: 'done'; order: Order; wasLost: boolean } | { how: 'not-done'; refused?: unknown }
 
 /** Whether a step was refused because there is no open shift for its cash. */
@@ -36,7 +36,7 @@ export const lacksShift = (end: StepEnd | undefined): boolean =>
 
 interface OutcomesOptions extends Pick<RetryOptions, 'now' | 'wait'> {
   orders: Pick<TerminalClient['orders'], 'settleStep'>
-  /** Called when this window shows a step's outcome, which makes the terminal's own notice after a restart redundant. */
+  /** Called when this window shows a step's outcome, so that the terminal does not need to report it again after a restart. */
   onShown?(operationId: string): void
   /** Called after each successful step. */
   onStep?(order: Order, operationId: string): void
@@ -82,7 +82,7 @@ export function createOutcomes({ orders, now, wait, onShown, onStep }: OutcomesO
   const of = <Answer>(call: TrackedCall<Answer>) =>
     follow(call).finally(() => calls.setState(({ [call.id]: _ended, ...others }) => others, true))
 
-  /** @param isShownLater the outcome's screen may not be open yet, so the caller calls `shown` once it is */
+  /** @param isShownLater true if the screen for the outcome may not be open yet. The caller then calls `shown` once it opens. */
   async function ofStep(
     { orderId, operationId }: StepId,
     send?: () => Promise<Order>,

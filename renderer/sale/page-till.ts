@@ -19,7 +19,7 @@ export const { useTill, useExchange, useNotice, useApprovalRequest, currentBill,
 export const { places, basketActs, quoting, repricing, payments, cardDevice, devicePayments } = pageTill
 export const { undoing, exchanging, outcomes, notify, askApproval, resumeTill } = pageTill
 
-// Clear the notice that selling is stopped once it resumes, whichever screen is open.
+// When selling resumes, clear the notice saying that it has stopped, no matter which screen is open.
 onSellingAgain(() => {
   const { notice } = useNotice.getState()
   if (!notice?.isOfStop) return
@@ -49,7 +49,10 @@ export function useCurrentBasket(): DisplayedBasket | undefined {
   return useBaskets(state => (basketId === undefined ? undefined : state.byId.get(basketId)))
 }
 
-/** This page's last sale, or else one recovered on restart. A recovered sale was paid, but its number was never shown. */
+/**
+ * This page's last sale or, failing that, a sale recovered after a restart. A recovered sale was paid for, but its number
+ * was never shown.
+ */
 export function useLastSale(): LastSale | undefined {
   const own = useTill(state => state.lastSale)
   const recovered = useBaskets(state => state.recovered.at(-1))

@@ -10,7 +10,7 @@ export interface ApprovalRequest {
   about: string
   /** An exchange's refund method, if it differs from the original payment method. */
   backBy?: PaymentMethod | undefined
-  /** Sends the request again with the approval, or without one if a manager is now signed in. */
+  /** Sends the request again with the approval, or with no approval if a manager is now signed in. */
   go(approval: string | undefined): void
 }
 

@@ -39,7 +39,7 @@ export const shownInventory: Pick<
   },
 }
 
-/** The availability in a pick's area, or in its whole event if that event is not on the screen. */
+/** The availability in a pick's area. If the pick's event is not on screen, the availability of the whole event is used. */
 function placesFor({ eventId, ticketType }: PickedTickets): { capacity: number; left: number } {
   const state = useInventory.getState()
   const inventory = state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined

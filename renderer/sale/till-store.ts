@@ -82,8 +82,8 @@ export type TillMemory = Pick<Storage, 'getItem' | 'setItem'>
 const storageName = 'ticketcd.till'
 
 /**
- * Creates a till store that writes every change to `memory` synchronously, so a sale is stored before its request is
- * sent. After a reload, a sale that was being paid is treated as having lost its response.
+ * Creates a till store. It writes every change to `memory` synchronously, so a sale is stored before its request is sent.
+ * If the page reloads during a payment, the sale's response is treated as lost.
  */
 export function createTillStore(memory: TillMemory) {
   const store = create<TillState>(() => recall(memory))
@@ -195,7 +195,7 @@ export const nextCustomer = {
   collector: undefined,
 }
 
-/** A value that this version cannot parse is dropped, which is safe because the terminal settles its own orders. */
+/** A stored value that this version cannot parse is dropped. This is safe because the terminal settles its own orders. */
 export function recalled<S extends z.ZodType>(
   memory: TillMemory,
   name: string,

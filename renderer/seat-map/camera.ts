@@ -18,7 +18,7 @@ const margin = { side: 30, top: 6, bottom: 10 }
 const largestPitch = 44
 /** The pitch at maximum zoom, large enough for a finger. It applies even to a plan that fits on the screen. */
 const nearestPitch = 60
-/** The margin around a section that is zoomed to, in CSS pixels. */
+/** The margin around a section when the map zooms in on it, in CSS pixels. */
 const frameMargin = 36
 
 /** Fits and centres the whole plan in `size`, leaving `bottomRoom` (CSS pixels) below it. */
@@ -115,7 +115,7 @@ export function sameCamera(a: Camera, b: Camera): boolean {
   return a.scale === b.scale && a.left === b.left && a.top === b.top
 }
 
-/** `box` enlarged by `by` on every side, in units of the plan. */
+/** Returns `box` enlarged on every side by the given number of plan units. */
 export function grown(box: BoundingBox, by: number): BoundingBox {
   return { left: box.left - by, top: box.top - by, right: box.right + by, bottom: box.bottom + by }
 }

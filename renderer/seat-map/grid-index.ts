@@ -14,7 +14,7 @@ const cellSizeInPitches = 4
 /** Sorts the seats of `plan` into square cells: `starts[cell]` is where its seats begin in `seats`. */
 export function gridIndexOf(plan: SeatPlan): GridIndex {
   const { bounds, count } = plan
-  // At most about one cell per seat, however far apart the sections are.
+  // Keep to roughly one cell per seat at most, no matter how far apart the sections are.
   const size = Math.max(
     plan.pitch * cellSizeInPitches,
     Math.sqrt(((bounds.right - bounds.left) * (bounds.bottom - bounds.top)) / Math.max(1, count)),

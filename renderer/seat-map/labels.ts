@@ -9,7 +9,10 @@ import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
 const rowGap = 1.2
 /** The minimum row spacing at which row letters do not overlap, in CSS pixels. */
 const letterRoom = 9
-/** The cap on row spacing, in pitches. Wider spacing does not make the letters appear at a lower zoom. */
+/**
+ * The maximum row spacing that is taken into account, in pitches. Rows that are further apart do not get their letters at
+ * a lower zoom level.
+ */
 const widestRowStep = 1.3
 
 /**
@@ -36,7 +39,7 @@ function rowLabels(plan: SeatPlan, grid: GridIndex): PlanLabel[] {
       ? onTable(plan, row)
       : [besideRow(plan, row, 'left'), besideRow(plan, row, 'right')]
     for (const { x, y } of spots) {
-      // Two sections share the letter in the aisle between them.
+      // Two sections share a single row letter in the aisle between them.
       if (same.some(label => isNear(label, x, y)) || grid.nearest(x, y, plan.pitch * 0.7) !== undefined)
         continue
       const label: PlanLabel = { kind: 'row', text: row.label, x, y, of, fromPitch }

@@ -9,7 +9,7 @@ import type { ZoomActs } from './zoom-buttons'
 export interface MapActs {
   zoomIn(): void
   zoomOut(): void
-  /** Cycles the zoom: the cursor's section, the cursor's seat, the whole plan. */
+  /** Cycles through the zoom levels: the cursor's section, then the cursor's seat, then the whole plan. */
   nearer(): void
 }
 
@@ -34,7 +34,7 @@ export interface MapActsOptions {
 const step = 1.5
 /** Target pitches in pixels: large enough to show seat numbers (mouse), or for a finger (touch). */
 const seatPitch = { mouse: 32, touch: 44 }
-/** A seat closer to an edge than this, in pixels, is panned into view. */
+/** If a seat is closer to an edge than this many pixels, the map pans to bring it into view. */
 const edge = 24
 
 /** Camera actions for buttons, keys and clicks. */

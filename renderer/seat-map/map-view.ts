@@ -12,8 +12,8 @@ export interface MapFrame {
 }
 
 /**
- * The map's camera. It moves sixty times a second, so it is not React state: the painter is notified at once, and
- * `settled` is updated when the camera stops.
+ * The map's camera. It moves sixty times a second, so it is not kept in React state. The painter is notified immediately,
+ * and `settled` is updated when the camera stops.
  */
 export interface MapViewport {
   readonly camera: Camera
@@ -32,7 +32,7 @@ export interface MapViewport {
   onSettle(listener: () => void): () => void
 }
 
-/** The camera has settled after this long without movement. */
+/** The camera counts as settled once it has not moved for this long. */
 const restMs = 120
 const flightMs = 140
 

@@ -11,7 +11,7 @@ export interface SectionOutline {
   /** The position of the section's name: the middle seat of its middle row. */
   x: number
   y: number
-  /** The zone that most of its seats are in; index into `Plan.zones`. */
+  /** The zone that contains most of the section's seats, as an index into `Plan.zones`. */
   zone: number
 }
 

@@ -40,7 +40,7 @@ export function paintFixtures(ctx: CanvasContext, scene: Scene): void {
   ctx.restore()
 }
 
-/** The label of a shape as narrow as a pillar would cover the seats beside it. */
+/** If a shape is as narrow as a pillar, its label would cover the seats beside it. */
 function isNarrow(points: Corners): boolean {
   const { left, right } = boxAround(pointsOf(points))
   return points.length > 2 && right - left < 2.5

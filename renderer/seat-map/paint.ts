@@ -29,7 +29,7 @@ export function* paintPicture(ctx: CanvasContext, scene: Scene, size: Size): Gen
   if (pitchOf(scene) < leastPitch) yield* paintNamesOnSections(ctx, scene)
 }
 
-/** When there is no room between the sections, draws the name on each section that is wide enough. */
+/** If there is no room for names between the sections, draws each name on top of its section, if the section is wide enough. */
 function* paintNamesOnSections(
   ctx: CanvasContext,
   { plan, outlines, camera, palette }: Scene,
@@ -54,7 +54,7 @@ function* paintLabels(ctx: CanvasContext, scene: Scene, box: BoundingBox): Gener
   yield* paintLabelsOf('section', ctx, scene, box)
 }
 
-/** Draws the labels of one kind in `box`. Sets the font once, since that takes longer than drawing a label. */
+/** Draws the labels of one kind in `box`. The font is set only once, because setting it takes longer than drawing a label. */
 function* paintLabelsOf(
   kind: PlanLabel['kind'],
   ctx: CanvasContext,

@@ -3,15 +3,15 @@ import { paintPicture, repaintSeats } from './paint'
 import { type Scene, type SeatMapModel, sectionsInstead } from './scene'
 
 /**
- * Draws a seating plan of any size. When the camera moves, the last picture is moved and scaled immediately, while a new
- * one is drawn on a back canvas, a few milliseconds per frame.
+ * Draws a seating plan of any size. When the camera moves, the previous picture is moved and scaled immediately.
+ * Meanwhile, a new picture is drawn on a back canvas, using a few milliseconds of each frame.
  */
 export interface MapPainter {
   /** Sets a new plan, theme, filter or size. */
   show(picture: SeatMapModel, size: Size): void
   /** Sets a new camera. */
   move(camera: Camera): void
-  /** Redraws the changed seats, immediately if there are only a few. */
+  /** Redraws the changed seats. If there are only a few, it does so immediately. */
   refresh(): void
   close(): void
 }
@@ -35,7 +35,7 @@ interface Job {
   layer: Layer
   scene: Scene
   steps: Generator<void, void>
-  /** Seats that changed during the job and may already have been drawn. */
+  /** Seats that changed during the job, possibly after they had been drawn. */
   late: number[]
 }
 

@@ -17,7 +17,7 @@ export interface Palette {
   standing: { fill: string; line: string }
   font: string
   zones: readonly { fill: string; line: string; on: string }[]
-  /** The colours for how early a place was sold, in the order of shared/events/sale-ranges. */
+  /** The colours that show how early a place was sold, in the same order as shared/events/sale-ranges. */
   early: readonly { fill: string; line: string }[]
   ours: { fill: string; ring: string; on: string }
   other: { fill: string; ring: string }
@@ -27,7 +27,7 @@ export interface Palette {
   sold: string
 }
 
-/** The zone colours. Further zones reuse them. */
+/** The zone colours. They are reused if there are more zones than colours. */
 const zoneNames = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'] as const
 export const zoneColourCount = zoneNames.length
 

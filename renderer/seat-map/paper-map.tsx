@@ -8,7 +8,7 @@ import { paintPicture } from './paint'
 import { readPalette } from './palette'
 import type { SeatDrawing } from './scene'
 
-/** In CSS pixels; drawn at three times the resolution for paper. */
+/** The size in CSS pixels. The map is drawn at three times this resolution for printing. */
 const size = { width: 960, height: 560 }
 const fineness = 3
 

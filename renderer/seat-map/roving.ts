@@ -12,7 +12,7 @@ const directions: Record<string, ArrowDirection | undefined> = {
   ArrowDown: 'down',
 }
 
-/** The seat that an arrow key, Home or End moves to from `from`. Undefined for any other key. */
+/** The seat that the cursor moves to when an arrow key, Home or End is pressed at seat `from`. Undefined for other keys. */
 export function walked(plan: SeatPlan, from: number, key: string): number | undefined {
   const { first, count } = rowOf(plan, from)
   if (key === 'Home') return first
@@ -32,7 +32,7 @@ export function neighbour(plan: SeatPlan, from: number, direction: ArrowDirectio
   return nearestTowards(plan, from, direction)
 }
 
-/** Scans every seat, once per key press: 50,000 take a third of a millisecond. */
+/** Scans every seat on each key press. Scanning 50,000 seats takes a third of a millisecond. */
 function nearestTowards(plan: SeatPlan, from: number, direction: ArrowDirection): number {
   const ahead = { left: [-1, 0], right: [1, 0], up: [0, -1], down: [0, 1] } as const
   const [dx, dy] = ahead[direction]
@@ -45,7 +45,7 @@ function nearestTowards(plan: SeatPlan, from: number, direction: ArrowDirection)
     const y = (plan.y[index] ?? 0) - (plan.y[from] ?? 0)
     const forward = x * dx + y * dy
     const aside = Math.abs(x * dy) + Math.abs(y * dx)
-    // Skip seats less than half a pitch ahead, and seats more than twice as far sideways as ahead.
+    // Skip seats that are less than half a pitch ahead, or more than twice as far to the side as they are ahead.
     if (forward < plan.pitch / 2 || aside > forward * 2) continue
     const cost = forward + aside * sidewaysCost
     if (cost < bestCost) {

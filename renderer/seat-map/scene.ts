@@ -53,7 +53,10 @@ export function wordPx(scene: Pick<Scene, 'plan' | 'camera'>, leastPx: number): 
   return Math.round(Math.min(leastPx * 1.6, Math.max(leastPx, pitchOf(scene) * 0.5)))
 }
 
-/** Pitch thresholds, in CSS pixels, below which sections replace seats, seats lose their detail, and seats cannot be clicked. */
+/**
+ * Pitch thresholds, in CSS pixels. Below the first, sections replace seats. Below the second, seats lose their detail.
+ * Below the third, seats cannot be clicked.
+ */
 const sectionsBelowPx = 4
 const plainBelowPx = 6
 const clickableFromPx = 7

@@ -14,7 +14,7 @@ export interface SeatOptionsProps {
   /** The seat with the keyboard cursor; undefined while the focus is elsewhere. */
   cursor: number | undefined
   describe: (index: number) => SeatWords
-  /** For maps with seat selection: whether a seat is selected, and whether it is disabled. */
+  /** For maps with seat selection, returns whether a seat is selected and whether it is disabled. */
   standing?: (index: number) => { isTaken: boolean; isOff: boolean }
 }
 

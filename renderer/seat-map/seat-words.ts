@@ -4,7 +4,7 @@ export interface SeatWords {
   state: string
   /** The seat is blocked for a lost sale, so not even a manager can release it. */
   isLocked?: boolean
-  /** The till's name within `state`, to be emphasized. */
+  /** The till's name as it appears in `state`, so that it can be emphasized. */
   till?: string
   note?: string
 }

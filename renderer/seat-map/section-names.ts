@@ -6,7 +6,10 @@ import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
 
-/** From this pitch (CSS pixels) up, a name is no taller than a row. Below it, the name stops shrinking and needs more room. */
+/**
+ * At or above this pitch (in CSS pixels), a name is no taller than a row. Below it, the name stops shrinking and so needs
+ * more room.
+ */
 export const roomyPitch = 11
 /** Below this pitch (CSS pixels), no names are drawn between the sections. */
 export const leastPitch = 4
@@ -17,7 +20,10 @@ const gaps = [0.95, 1.75, 2.55]
 /** The distance from a seat's centre to its edge, in pitches. */
 const seatHalf = 0.4
 
-/** Positions each section's name so that it covers nothing. A name that does not fit at `homePitch` appears on zooming in. */
+/**
+ * Positions each section's name so that it covers nothing. A name that does not fit at `homePitch` appears when the user
+ * zooms in.
+ */
 export function sectionNames(
   plan: SeatPlan,
   grid: GridIndex,
@@ -53,7 +59,7 @@ function namesOf({ name, about }: PlanArea): string[] {
     : [`${named(name)} · ${catalogue.planText.level(named(level))}`, named(name)]
 }
 
-/** Narrows the row letters (thousands in a large venue) to those that a name near the ends of `row` could overlap. */
+/** Returns only the row letters that a name near the ends of `row` could overlap. A large venue has thousands of letters. */
 function lettersBeside(plan: SeatPlan, row: SeatPlanRow, letters: readonly PlanLabel[]): BoundingBox[] {
   const heights = ends(row).map(index => plan.y[index] ?? 0)
   const reach = 5 * plan.pitch
@@ -91,7 +97,7 @@ function spots(plan: SeatPlan, row: SeatPlanRow, name: Omit<PlanLabel, 'x' | 'y'
   })
 }
 
-/** The value at `index`, or halfway between two seats. */
+/** The value at `index`. If `index` falls between two seats, returns the midpoint of their values. */
 function between(values: Float32Array, index: number): number {
   return ((values[Math.floor(index)] ?? 0) + (values[Math.ceil(index)] ?? 0)) / 2
 }

@@ -2,7 +2,7 @@ import { angleOf, labelOf } from '../seat-plan/plan'
 import { toScreen } from './camera'
 import { type CanvasContext, isPlain, pitchOf, type Scene } from './scene'
 
-/** A number up to this many times too wide for its seat is squeezed to fit. */
+/** A seat number is squeezed to fit if it is at most this many times as wide as the available space. */
 const widestSqueeze = 1.4
 /** The corner radius, as a fraction of the seat's width. */
 const roundness = 0.28
@@ -23,7 +23,7 @@ export interface Ink {
 function shape(ctx: CanvasContext, scene: Scene, seats: readonly number[], trace: (pitch: number) => void) {
   const { plan, camera } = scene
   const pitch = pitchOf(scene)
-  // The canvas's only transform is the pixel ratio. Points keep the transform that they were added with.
+  // The canvas's only transform is the pixel ratio. Each point keeps the transform that was active when it was added.
   const ratio = ctx.getTransform().a
   ctx.beginPath()
   for (const index of seats) {
@@ -37,7 +37,10 @@ function shape(ctx: CanvasContext, scene: Scene, seats: readonly number[], trace
   ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
 }
 
-/** Zoomed out, a seat is a few pixels: no rotation, no round corners, and no outline, which would hide the fill. */
+/**
+ * When zoomed out, a seat is only a few pixels wide. It is drawn without rotation or rounded corners, and without an
+ * outline, which would hide the fill.
+ */
 function plainSquare(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, fill: string) {
   const { plan, camera } = scene
   const own = half * pitchOf(scene)
@@ -65,7 +68,7 @@ function ink(ctx: CanvasContext, { fill, line, width = 1, dash = [] }: Ink) {
 export function square(ctx: CanvasContext, scene: Scene, seats: readonly number[], half: number, how: Ink) {
   if (isPlain(scene)) return plainSquare(ctx, scene, seats, half, how.farOut ?? how.fill ?? '')
   shape(ctx, scene, seats, pitch => {
-    // Half of a stroke lies outside the shape. Subtract it, or seats with thick rings would be larger.
+    // Half of a stroke lies outside the shape. Subtract that half, or seats with thick rings would look larger.
     const own = half * pitch - (how.line ? (how.width ?? 1) / 2 : 0)
     ctx.roundRect(-own, -own, 2 * own, 2 * own, own * 2 * roundness)
   })
@@ -128,7 +131,7 @@ export function cross(
   ink(ctx, { line, width: 1.2 })
 }
 
-/** A stroke from the bottom left to the top right: the mark of a restricted view. */
+/** Draws a stroke from the bottom left to the top right, which marks a restricted view. */
 export function slash(
   ctx: CanvasContext,
   scene: Scene,
@@ -178,7 +181,7 @@ export function words(
 ) {
   const { plan, camera, palette } = scene
   const pitch = pitchOf(scene)
-  // Ten pixels is still legible. A long number is squeezed a little or left out; the basket still shows it.
+  // Ten-pixel text is still legible. A long number is squeezed a little or left out, but the basket still shows it.
   const height = Math.min(15, Math.max(10, pitch * 0.5))
   const room = pitch * 0.82
   const isSmall = pitch < 20
@@ -188,7 +191,7 @@ export function words(
   ctx.textBaseline = 'middle'
   for (const index of seats) {
     const text = textOf(index)
-    // Measuring is slow, so skip it for up to three digits in a large seat, which always fit.
+    // Measuring is slow, so skip it if the seat is large and the number has at most three digits, which always fit.
     if ((text.length > 3 || isSmall) && ctx.measureText(text).width > room * widestSqueeze) continue
     const { x, y } = toScreen(camera, plan.x[index] ?? 0, plan.y[index] ?? 0)
     ctx.fillText(text, x, y + height * 0.06, room)

@@ -17,8 +17,8 @@ export interface GestureHandlers {
   /** Called on a long press, to show details for this point (in window pixels). No click follows when the finger is lifted. */
   onRest?(point: { clientX: number; clientY: number }): void
   /**
-   * Called when a primary-button or touch drag begins at `start`. If it returns undefined, the map pans. A map with this
-   * handler can also be panned with the right button.
+   * Called when a drag with the primary button or a finger begins at `start`. If it returns undefined, the map pans. A
+   * map with this handler can also be panned with the right button.
    */
   dragFrom?(start: PointerPosition, event: PointerEvent): Drag | undefined
 }
@@ -35,7 +35,7 @@ interface PointerPosition {
   y: number
 }
 
-/** Smaller movements, in pixels, are not a drag: a hand trembles, and a finger rolls as it lands. */
+/** A movement of fewer pixels than this is not a drag, because hands tremble and a finger rolls as it lands. */
 const slack = { mouse: 4, touch: 12 }
 /** A touch that lasts this long is a long press. */
 const restMs = 450
@@ -176,7 +176,7 @@ function listen(box: HTMLElement, view: MapViewport, handlers: () => GestureHand
   box.addEventListener('pointerup', onUp, { signal })
   box.addEventListener('pointercancel', onUp, { signal })
   box.addEventListener('wheel', onWheel, { signal, passive: false })
-  // A long press shows the seat's tooltip and the right button may pan, so suppress the context menu.
+  // Suppress the context menu, because a long press shows the seat's tooltip and the right button can pan the map.
   const hasMenu = () => resting === undefined && !handlers().dragFrom
   box.addEventListener('contextmenu', event => hasMenu() || event.preventDefault(), { signal })
   // Suppress the click that ends a drag.

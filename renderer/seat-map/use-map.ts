@@ -35,7 +35,7 @@ export interface MapLayout {
 
 export interface SeatMapCanvas<Layout extends MapLayout> {
   boxRef: RefObject<HTMLDivElement | null>
-  /** The overlay for elements positioned on the plan. It moves with the camera until it is rendered again. */
+  /** The overlay for elements that are positioned on the plan. Between renders, it moves with the camera. */
   overRef: RefObject<HTMLDivElement | null>
   /** Undefined until the map's size is known. */
   view: MapViewport | undefined
@@ -143,7 +143,7 @@ function useSize(ref: RefObject<HTMLElement | null>): Size {
   return size
 }
 
-/** The map's colours. They are read again, which triggers a redraw, when the theme changes or the font loads. */
+/** The map's colours. They are read again when the theme changes or the font loads, which triggers a redraw. */
 function usePalette(ref: RefObject<HTMLElement | null>): Palette | undefined {
   const [palette, setPalette] = useState<Palette>()
   useEffect(() => {

@@ -8,7 +8,7 @@ interface SeatCoordinates {
 
 /** The minimum pitch for a hall's plan, so that two seats placed too close together do not shrink all the others. */
 const leastPitch = 0.7
-/** The space left for a section's name when a plan has seats at the very top. */
+/** The space to leave for a section's name if a plan has seats at the very top. */
 const nameRoom = 2
 
 /** The box around all seat centres and `shapes`. */

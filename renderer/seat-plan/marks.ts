@@ -24,7 +24,7 @@ export function createMarkList() {
 const coveredBelow = 0.8
 const badgeAhead = 0.55
 
-/** Where to draw a wheelchair space that overlaps a seat it replaces in `row`. Undefined for other seats. */
+/** Where to draw a wheelchair space that overlaps one of the seats that it replaces in `row`. Undefined for other seats. */
 export function badgeOf(seat: Seat, row: readonly Seat[], turn: number): Point | undefined {
   const { insteadOf, x, y } = seat
   if (!insteadOf) return undefined

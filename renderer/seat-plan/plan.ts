@@ -36,8 +36,8 @@ export interface PlanArea {
 }
 
 /**
- * The position of every seat in a venue, in typed arrays by seat index: 50,000 seats are 1.4 MB, and a loop over them
- * takes under a millisecond. Lengths are in the units of the venue's plan.
+ * The position of every seat in a venue, stored in typed arrays by seat index. 50,000 seats take up 1.4 MB, and looping
+ * over them takes under a millisecond. Lengths are in the units of the venue's plan.
  */
 export interface SeatPlan {
   count: number
@@ -57,12 +57,12 @@ export interface SeatPlan {
   labelNames: string[]
   /** Maps a companion seat's index to the slot of its wheelchair space. Few seats have an entry. */
   companions: Map<number, number>
-  /** Index into `marks`: most seats have none, or the same as their neighbours. Read it with `marksOf`. */
+  /** Index into `marks`, because most seats have no marks or the same marks as their neighbours. Read it with `marksOf`. */
   mark: Indexes
   marks: readonly SeatMarks[]
   /**
-   * The true position of each wheelchair space that overlaps the seats it replaces. The space is drawn smaller, with its
-   * `x` and `y` in front of those seats, so that all of them can be seen and clicked.
+   * The true position of each wheelchair space that overlaps the seats that it replaces. Such a space is drawn smaller,
+   * and its `x` and `y` are in front of those seats, so that both the space and the seats can be seen and clicked.
    */
   badges: Map<number, Point>
   zones: string[]
@@ -95,14 +95,14 @@ export function planOfInventory(
   return planOf(seated, inventory.stages, inventory)
 }
 
-/** Lays out the seats of `areas`. Each row is stored from left to right, however it is numbered. */
+/** Lays out the seats of `areas`. Each row is stored from left to right, regardless of how it is numbered. */
 export function planOf(
   areas: readonly SeatPlanArea[],
   stages: readonly Stage[],
   { fixtures = [], standing = [] }: Pick<Inventory, 'fixtures' | 'standing'> = {},
 ): SeatPlan {
   const count = areas.reduce((sum, { section }) => sum + seatCount(section), 0)
-  // There are at most as many rows, labels or marks as seats.
+  // There cannot be more rows, labels or marks than there are seats.
   const indexes = () => (count < 0xffff ? new Uint16Array(count) : new Uint32Array(count))
   const lists: SeatPlanLists = { labels: new Map(), marks: createMarkList(), rows: [] }
   const plan: SeatPlan = {
@@ -137,7 +137,7 @@ export function planOf(
   return plan
 }
 
-/** The lists built up while a plan is laid out. */
+/** The lists that are built while a plan is being laid out. */
 interface SeatPlanLists {
   labels: Map<string, number>
   marks: ReturnType<typeof createMarkList>
@@ -223,14 +223,12 @@ export function marksOf(plan: SeatPlan, index: number): SeatMarks {
   return plan.marks[plan.mark[index] ?? 0] ?? noMarks
 }
 
-/** The row of a seat. */
 export function rowOf(plan: SeatPlan, index: number): SeatPlanRow {
   const row = plan.rows[plan.row[index] ?? -1]
   if (!row) throw new RangeError(`No seat ${index} on this plan`)
   return row
 }
 
-/** The area a seat belongs to. */
 export function areaOf(plan: SeatPlan, index: number): PlanArea {
   const area = plan.areas[rowOf(plan, index).area]
   if (!area) throw new RangeError(`No seat ${index} on this plan`)

@@ -42,7 +42,7 @@ function directionOf(seats: readonly Seat[]): number {
   return axis < 1e-6 - Math.PI / 2 ? axis + Math.PI : axis
 }
 
-/** If one neighbour is this many times further away than the other, it is across an aisle or around a corner. */
+/** If one neighbour is this many times further away than the other, the more distant one is across an aisle or around a corner. */
 const beyondFrom = 1.6
 
 /**

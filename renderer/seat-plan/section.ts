@@ -7,8 +7,8 @@ const perSeat = 1_000
 const unpacked = new WeakMap<PlanArea, WeakRef<Section>>()
 
 /**
- * Unpacks an area of `plan` into a section with seat objects, for rules that examine each seat. Weakly cached: returns
- * the same object while it is in use, and rebuilds it after garbage collection.
+ * Unpacks an area of `plan` into a section with seat objects, for rules that examine each seat. The result is cached
+ * weakly, so the same object is returned while it is in use and is rebuilt after garbage collection.
  */
 export function sectionOf(plan: SeatPlan, area: PlanArea): Section {
   const known = unpacked.get(area)?.deref()

@@ -10,7 +10,10 @@ import { useDrawers } from './drawers'
 import { untilNextTry } from './next-try'
 import { useSession, useUser } from './session'
 
-/** Caches the approvers, so that the next form can show them immediately. `last` is the most recent approver and the default. */
+/**
+ * Caches the approvers, so that the next form can show them immediately. `last` is the most recent approver, who is
+ * selected by default.
+ */
 const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */
@@ -21,11 +24,11 @@ export function needsApproval(step: StepName, given?: ApprovalFacts): boolean {
 }
 
 /**
- * Gets supervisor approval within a form, when the user's own role is not sufficient.
+ * Gets a supervisor's approval within a form, when the user's own role is not sufficient.
  * @param step the step that the form requests
- * @param given what the step gives away, if the need for approval depends on that
- * @returns `fields` for `ApprovalFields`, and `approve`, which resolves to the approval to send with the step
- * (undefined if none is needed) or rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED`, `PIN_NOT_SET`.
+ * @param given what the step gives away, if that determines whether approval is needed
+ * @returns `fields` for `ApprovalFields`, and an `approve` function. `approve` resolves to the approval to send with the
+ * step, or to undefined if none is needed. It rejects with a `CallFailure`: `PIN_WRONG`, `PIN_LOCKED` or `PIN_NOT_SET`.
  */
 export function useSupervisor(step: StepName, given?: ApprovalFacts) {
   const user = useUser()

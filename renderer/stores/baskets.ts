@@ -16,7 +16,7 @@ export interface BasketsState {
   byId: ReadonlyMap<string, DisplayedBasket>
   /** Completed sales that the terminal recovered when it restarted. Listed until the next sale. */
   recovered: readonly SaleReceipt[]
-  /** Other sales and steps that were interrupted when the terminal stopped. Listed until a cashier has read them. */
+  /** Other sales and steps that were interrupted when the terminal stopped. Listed until a cashier has read about them. */
   cutShort: readonly CutShort[]
   /** Orders awaiting a card device's result, whichever window started them. */
   paying: readonly Order[]
@@ -38,8 +38,8 @@ export const followBaskets = () =>
   )
 
 /**
- * Indexes the `baskets` received at `now` by id. Unchanged tickets reuse their object from `before`, because the feed
- * sends the whole basket on every click and only changed lines should re-render.
+ * Indexes `baskets` by id. `now` is the time at which they were received. Unchanged tickets reuse their objects from
+ * `before`, because the feed sends the whole basket on every click and only changed lines should re-render.
  */
 export function basketsById(
   baskets: readonly Basket[],

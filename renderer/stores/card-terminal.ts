@@ -14,8 +14,11 @@ export const followCardDesk = () =>
     desk => desk,
   )
 
-/** Asks the terminal to stop a task. The task's outcome shows whether it did. */
+/** Asks the terminal to stop a task. The task's outcome shows whether it was stopped. */
 export const abortCardTask = (taskId: string) => void terminal.cardTerminal.abort({ taskId }).catch(() => {})
 
-/** Whether this till controls its card terminal. If so, it sends refunds automatically, and they must not be keyed in by hand. */
+/**
+ * Whether this till controls its card terminal. If so, the till sends refunds automatically, and the cashier must not key
+ * them in by hand.
+ */
 export const drivesCards = (): boolean => useTerminal.getState().welcome?.cardDevice === 'driven'

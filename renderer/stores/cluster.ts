@@ -45,12 +45,12 @@ async function refreshHistory(signal: AbortSignal): Promise<void> {
     const { nodes } = await terminal.cluster.history(undefined, { signal })
     useCluster.setState({ history: new Map(nodes.map(({ name, points }) => [name, points])) })
   } catch (error) {
-    // If the history cannot be loaded, the charts start from now. The health feed reports the problem.
+    // If the history cannot be loaded, the charts start at the current time. The health feed reports the problem.
     if (!isCallFailure(error) && !signal.aborted) throw error
   }
 }
 
-/** Adds a point to each node's history when one is due. */
+/** Adds a point to each node's history if it is time for a new point. */
 export function withPoints(
   history: ClusterStore['history'],
   { at, nodes }: Pick<ClusterHealth, 'at' | 'nodes'>,

@@ -28,7 +28,7 @@ export const useDrawerQuestion = create<{ question: DrawerQuestion | undefined }
 export const askAtCounter = (question: DrawerQuestion | undefined): void =>
   useDrawerQuestion.setState({ question })
 
-/** At a till that joined after a restore, asks for its last printed numbers. @returns whether they must be entered first */
+/** If this till joined after a restore, asks for the last numbers that it printed. @returns whether they must be entered first */
 export function asksPaperFirst(): boolean {
   const isDue = useDrawers.getState()?.asksOwnPaperOf !== undefined
   if (isDue) askAtCounter({ is: 'paper' })
@@ -46,7 +46,7 @@ export function askForShift(): Promise<boolean> {
   })
 }
 
-/** An action requested from the command palette. The user's cash drawer page starts it when it opens. */
+/** An action requested from the command palette. It starts when the user's cash drawer page opens. */
 export const useDrawerRequest = create<{
   act?: 'open' | 'count' | 'spot' | 'cashIn' | 'cashOut' | 'interim' | undefined
 }>(() => ({}))

@@ -7,7 +7,7 @@ import { feedRefused } from './session'
 
 /** Every event that has not ended. `ids` are sorted by start, then by name. */
 export interface EventsState<Row = EventSummary> {
-  /** False until the first snapshot. Only after that does an empty list mean that nothing is on sale. */
+  /** False until the first snapshot arrives. Until then, an empty list does not mean that nothing is on sale. */
   known: boolean
   byId: ReadonlyMap<string, Row>
   ids: readonly string[]
@@ -23,7 +23,7 @@ export const inOrder = <Row>({ ids, byId }: EventsState<Row>): Row[] => ids.flat
 export const useEvent = (eventId: string | undefined): EventSummary | undefined =>
   useEvents(state => (eventId === undefined ? undefined : state.byId.get(eventId)))
 
-/** Follows the staff's list of events. */
+/** Subscribes to the list of events for staff. */
 export function followEvents(): () => void {
   const stop = followList<EventSummary>(
     (resume, signal) => terminal.events.feed({ resume }, { signal }),
@@ -31,7 +31,7 @@ export function followEvents(): () => void {
   )
   return () => {
     stop()
-    // Keep the rows for the basket that the next user takes over, but make the counter wait for fresh ones.
+    // Keep the rows, because the next user may take over the basket, but make the counter wait for fresh rows.
     useEvents.setState({ known: false })
   }
 }
@@ -50,7 +50,7 @@ export function useProgramme(): EventsState<AnnouncedEvent> {
   return state
 }
 
-/** The minimum time between list updates. Faster updates could not be read anyway. */
+/** The minimum time between list updates. Users could not read faster updates anyway. */
 const pictureMs = 200
 
 type RowChanges<Row> = { changed: readonly Row[]; removed: readonly string[] }

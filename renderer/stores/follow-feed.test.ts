@@ -19,7 +19,7 @@ async function followed(script: Script) {
     selling: {
       baskets: os.selling.baskets.handler(({ input, signal }) => {
         asked.push(input.resume)
-        // The script decides what is sent; the contract validates it.
+        // The script determines what is sent, and the contract validates it.
         return script(asked.length, signal) as AsyncGenerator<never>
       }),
     },
@@ -46,7 +46,7 @@ async function followed(script: Script) {
   return { asked, memory, events, until, stop }
 }
 
-/** Records events in order, and can wait for the n-th. */
+/** Records events in order, and lets a test wait for the nth event. */
 function journal() {
   const events: string[] = []
   let wake = () => {}

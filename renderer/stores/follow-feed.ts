@@ -17,7 +17,7 @@ export interface FeedOptions<S, C> {
   open(resume: FeedPosition | undefined, signal: AbortSignal): Promise<AsyncIterable<FeedMessage<S, C>>>
   onSnapshot(value: S, revision: number): void
   onChange(value: C, revision: number): void
-  /** The feed does not exist, or this user may not read it. No further callback follows. */
+  /** Called if the feed does not exist or this user is not allowed to read it. No further callbacks follow. */
   onRefused?(refusal: Refusal): void
 }
 
@@ -26,10 +26,10 @@ const finalRefusals: readonly RefusalCode[] = ['NOT_SIGNED_IN', 'FORBIDDEN', 'NO
 const retryMs = 250
 
 /**
- * Follows a feed until it is stopped: resumes from its last revision after every interruption, and waits while there
- * is no connection.
+ * Follows a feed until it is stopped. After every interruption, it waits for a connection and resumes from the last
+ * revision.
  *
- * @returns a function that stops it.
+ * @returns a function that stops following the feed.
  */
 export function followFeed<S, C>(options: FeedOptions<S, C>): () => void {
   const stopped = new AbortController()

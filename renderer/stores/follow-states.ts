@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand'
 import { allOf, type FeedMessage, followFeed } from './follow-feed'
 import { feedRefused } from './session'
 
-/** Follows a feed that always sends the full state, so there is nothing to resume. @returns a function that stops it. */
+/** Follows a feed that always sends the full state, so there is nothing to resume. @returns a function that unsubscribes */
 export function followStates<T>(
   open: (signal: AbortSignal) => Promise<AsyncIterable<T>>,
   onState: (state: T) => void,

@@ -43,7 +43,7 @@ export function areasNow(): Inventory['areas'] {
 
 const noPlan = planOf([], [])
 
-/** A hook that returns the displayed inventory's seating plan. Sales do not change the object. */
+/** A hook that returns the displayed inventory's seating plan. The object stays the same when seats are sold. */
 export function useSeatPlan(): SeatPlan {
   return useInventory(state => (state.status === 'shown' ? state.inventory.plan : noPlan))
 }
@@ -53,7 +53,7 @@ let stop: (() => void) | undefined
 /** Changes that have not been applied to the store yet. */
 let waiting: { change: InventoryChange; revision: number }[] = []
 let takenInAt = 0
-/** A change that arrives more than this long (two frames) after the previous update is applied immediately. */
+/** A change is applied immediately if it arrives more than this long (two frames) after the previous update. */
 const alongMs = 33
 
 /** Displays and follows the inventory of `eventId`, replacing the previous one. Pass undefined to show none. */
@@ -74,8 +74,8 @@ export function showInventory(eventId: string | undefined): void {
     onSnapshot: (inventory, revision) => {
       waiting = []
       const plan = planOfInventory(inventory)
-      // Free the sections' JSON now that the plan replaces it, because the feed's reader retains this message until the
-      // next one.
+      // Free the sections' JSON now that the plan has replaced it. The feed's reader would otherwise keep it in memory
+      // until the next message arrives.
       for (const area of inventory.areas) area.sectionJson = undefined
       useInventory.setState({ status: 'shown', eventId, inventory: { ...inventory, plan }, revision }, true)
     },

@@ -26,7 +26,7 @@ export interface AdjacentSeats {
 /**
  * Finds `count` available seats for people joining a party, on either side of its seats, and avoids leaving single seats
  * if possible. Anyone who does not fit there is seated as near as possible.
- * @param own the party's seats. A party that sits in several places is extended where there is room for everyone
+ * @param ownSeats the party's seats. A party that sits in several places is extended where there is room for everyone
  * @returns undefined if there are not enough seats
  */
 export function besideOf(

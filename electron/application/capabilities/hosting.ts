@@ -39,8 +39,8 @@ export const hosting = (start: HostedStarter) =>
   })
 
 /**
- * Opens a terminal on first use. A terminal that has been used before opens at every start, to settle pending work and
- * compare its journal with the cluster.
+ * Opens a terminal on first use. If the terminal has been used before, it is opened at every start so that it can settle
+ * pending work and compare its journal with the cluster.
  * @returns a function that resolves to the terminal or throws a ClusterFailure, in which case the next call retries
  */
 function keepHosted(name: string, host: HostingTerminal, start: HostedStarter): () => Promise<Hosted> {

@@ -80,7 +80,7 @@ export const floors = [
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability],
 ] as const
 
-/** The parts of capabilities that work before the cluster responds, keyed by the domain they serve. */
+/** The parts of each capability that work before the cluster responds, keyed by the domain that they serve. */
 export const openOfflineServices = async (till: DoorOptions) => ({ door: await openDoor(till) })
 export type OfflineServices = Awaited<ReturnType<typeof openOfflineServices>>
 

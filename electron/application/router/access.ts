@@ -5,8 +5,8 @@ import { isUnlocked } from './standstill'
 
 export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'access'> => {
   /**
-   * While the cluster rejects this till, no one can sign in, so anyone at the till may connect it to another cluster. The
-   * computer's owner could do the same with command-line flags.
+   * While the cluster rejects this till, no one can sign in, so anyone at the till is allowed to connect it to another
+   * cluster. The computer's owner could do the same with command-line flags.
    */
   const access = base.access.use(({ context, next }) => {
     const stop = options.standstill.topology().stop?.is

@@ -14,7 +14,7 @@ type KioskProcedureName = keyof typeof contract.audience
 type KioskMethod = (input: unknown, signal: AbortSignal | undefined) => unknown
 type KioskCall = { input: unknown; context: RouterPage; signal: AbortSignal | undefined }
 
-/** The compiler requires a method for each procedure. None receives a user, because the visit tracks its own customer. */
+/** The compiler requires a method for each procedure. The methods receive no user, because the visit tracks its own customer. */
 type KioskMethods = {
   [Own in KioskProcedureName]: DomainRoutes<'audience', never>[Own] extends (
     ...given: infer Given
@@ -29,7 +29,7 @@ type KioskMethods = {
     : never
 }
 
-/** A page calls these automatically, so they do not count as user activity. */
+/** A page calls these procedures automatically, so they do not count as user activity. */
 const unprompted: readonly string[] = [
   'purchases',
   'find',
@@ -42,7 +42,7 @@ const unprompted: readonly string[] = [
   'inbox',
 ] satisfies KioskProcedureName[]
 
-/** Forwards each procedure to the page's visit. The loop cannot be typed for each procedure individually. */
+/** Forwards each procedure to the page's visit. The loop cannot give each procedure its own type. */
 export function audienceRoutes(
   base: Base,
   options: Pick<RouterOptions, 'services'>,
@@ -68,7 +68,7 @@ export function audienceRoutes(
   return Object.fromEntries(routes)
 }
 
-/** The pages of one device on the network. Their router exposes only the `audience` procedures. */
+/** Serves the pages on one network device. Their router exposes only the `audience` procedures. */
 export function audiencePages(services: Services, log: Log): (guest: Origin) => PageRouter {
   const options = { services: () => services }
   const router = { audience: audienceRoutes(createBase(options.services, log), options) }

@@ -59,8 +59,8 @@ function denial(needs: RequiredRole, { guest }: RouterPage, user: SessionUser | 
 }
 
 /**
- * Forwards `feed` for as long as the user is allowed to follow it. A page that reopens the feed is told why it ended.
- * Feed errors are converted to contract errors, as for procedures.
+ * Forwards `feed` for as long as the user is allowed to follow it. If the page reopens the feed, it is told why the feed
+ * ended. Feed errors are converted to contract errors, just as procedure errors are.
  */
 async function* during(feed: AsyncIterable<unknown>, isAllowed: () => boolean): AsyncGenerator<unknown> {
   try {
@@ -108,7 +108,7 @@ export function toOrpc(error: unknown, onBug: (error: unknown) => void = () => {
   return error
 }
 
-/** The validation issues of a page's input. Undefined for any other error, including invalid output. */
+/** Returns the validation issues if a page's input was invalid, and undefined for any other error, even invalid output. */
 function inputIssues(error: unknown): { path: string; message: string }[] | undefined {
   if (!(error instanceof ORPCError) || error.code !== 'BAD_REQUEST') return undefined
   if (!(error.cause instanceof ValidationError)) return undefined

@@ -89,7 +89,7 @@ describe.each(everyTransport)('the contract over %s', (_name, connect) => {
     expect((await feed.next()).value).toMatchObject({ kind: 'snapshot', value: { events: [] } })
     const next = feed.next()
     abort.abort()
-    // In process, the call simply ends. Over a transport, it rejects with an abort error.
+    // An in-process call simply ends. A call over a transport rejects with an abort error.
     expect(await next.catch(() => ({ done: true }))).toMatchObject({ done: true })
   })
 })

@@ -2,7 +2,7 @@ import type { Origin } from '../../services/audience/service'
 import type { PageContext } from './serve'
 import type { Practice } from './services'
 
-/** One page's connection. Procedures get shallow copies of it, so they all share the same `session` object. */
+/** One page's connection. Procedures get shallow copies of this object, so they all share the same `session`. */
 export interface RouterPage extends PageContext {
   /** `practice` is set when the page joins a training session, and is never cleared. */
   readonly session: {

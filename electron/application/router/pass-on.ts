@@ -25,8 +25,8 @@ type Builders = ByName<{ handler(serve: (call: ForwardedCall) => unknown): unkno
 type ForwardedMethods = ByName<(...given: unknown[]) => unknown>
 
 /**
- * Adds the contract's remaining domains to the router's `own`. Each procedure is forwarded to the method of the same name
- * in a capability's routes. The loops cannot be typed for each procedure individually.
+ * Adds the contract's remaining domains to `ownRoutes`. Each procedure is forwarded to the method of the same name in a
+ * capability's routes. The loops cannot give each procedure its own type.
  *
  * @param routes the counter's routes; the compiler reports any domain that no capability serves
  */
@@ -57,8 +57,8 @@ export function withCapabilities<Own extends Partial<Record<Domain, unknown>>>(
         const pass = async () =>
           (await methods[name]?.(...given, call.signal, () => signedIn(call.context))) ?? {}
         return pass().catch(async failure => {
-          // Only its transaction reveals that a price or plan needs a newer format version. If the venue can upgrade
-          // automatically, upgrade now.
+          // We only learn that a price or plan needs a newer format version when its transaction fails. Upgrade now if
+          // the venue can do so automatically.
           const mayRise = !training && needsNewerFormat(failure)
           if (mayRise && (await running(options).settings.raiseFor(signedIn(call.context), 'ownHalls')))
             return pass()

@@ -152,7 +152,7 @@ describe('a role', () => {
       const winner = answers.indexOf(undefined)
       const loser = 1 - winner
       expect(answers.filter(code => code === undefined)).toHaveLength(1)
-      // Refused either by the cluster or, earlier, by the loser's own till.
+      // The losing call is refused by the cluster, unless the loser's own till refuses it first.
       expect(['ACCOUNT_DISABLED', 'FORBIDDEN', 'NOT_SIGNED_IN']).toContain(answers[loser])
       const lost = sides[loser]
       const won = pages[winner]

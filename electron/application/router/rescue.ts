@@ -9,7 +9,7 @@ import { type RouterOptions, running } from './services'
 import { isUnlocked } from './standstill'
 
 export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'rescue'> => {
-  /** The latest restore, which outlives the terminal. If the terminal had to restart, `ended` is its previous status board. */
+  /** The latest restore. It is kept across restarts of the terminal, and `ended` is the status board from before a restart. */
   let begun: { restoreId: string | undefined; ended: StatusBoard | undefined } | undefined
 
   /** Rescue is unavailable while the nodes are starting or running. */
@@ -23,7 +23,7 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     options.startAgain()
     return {}
   }
-  /** When no one can sign in, anyone at the till may restore. */
+  /** When no one can sign in, anyone at the till is allowed to restore a backup. */
   const restorer = async (context: RouterPage & { user: SessionUser | undefined }): Promise<Restorer> => {
     if (options.rescue()) return rescue()
     if (isUnlocked(context, options)) return options.standstill.restorer()

@@ -30,7 +30,7 @@ export function overMessagePort(port: MainPort): PagePort {
     },
     close() {
       port.close()
-      // Only the other end of a port gets the close event.
+      // When a port is closed, only its other end gets the close event.
       closed()
     },
   }

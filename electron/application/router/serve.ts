@@ -3,7 +3,7 @@ import { ORPCError } from '@orpc/server'
 import { RPCHandler } from '@orpc/server/websocket'
 import type { Log } from '../../platform/logging/log'
 
-/** The longest message a page may send. The largest real message, a request for forty places, is 6 kB. */
+/** The maximum size of a message from a page. The largest real message, a request for forty places, is 6 kB. */
 export const MESSAGE_BYTES_MAX = 1024 * 1024
 
 /** The router's connection to one page: a common interface for a WebSocket and a MessagePort. */
@@ -41,7 +41,7 @@ export function servePages(pages: PageRouter, log: Log): (port: PagePort) => voi
   })
   return port => {
     const context = pages.openPage(() => port.close())
-    // The handler identifies a connection by this object. The code below passes the messages in.
+    // The handler uses this object to identify a connection. The code below passes the messages to the handler.
     const peer = { send: (message: string | Uint8Array) => port.send(message), addEventListener() {} }
     const refuse = (error: unknown) => {
       log.warn(

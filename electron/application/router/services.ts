@@ -21,12 +21,12 @@ export interface Practice {
 /** Starts and stops this till's `Practice`. A window is identified by the signal that aborts when its connection closes. */
 export interface Training {
   prepare(real: Services, username: string): Promise<PreparedTraining>
-  /** @returns undefined if that training session has ended */
+  /** @returns undefined if the training session has ended */
   join(trainingId: string, username: string, closed: AbortSignal): Practice | undefined
   leave(closed: AbortSignal): void
 }
 
-/** The operations available while the venue's other computers are unreachable and no one can sign in. */
+/** The operations that are available while the venue's other computers are unreachable and no one can sign in. */
 export interface StandstillService {
   nodeAgent(): NodeAgent | undefined
   topology(): Topology
@@ -42,14 +42,14 @@ export interface RouterOptions {
   readonly training: Training
   readonly status: StatusBoard
   readonly access: TillAccessService
-  /** Undefined while the terminal is starting, when most procedures refuse with `STARTING`. */
+  /** Returns undefined while the terminal is starting. During that time, most procedures refuse with `STARTING`. */
   services(): Services | undefined
   offlineServices(): Promise<OfflineServices>
   /** Defined only if this till's own nodes did not start. */
   rescue(): Rescue | undefined
   /** Restarts the terminal with the settings now saved in its folder. Returns immediately. */
   startAgain(): void
-  /** Whether this till runs the cluster's nodes itself, and shares them with no other computer. */
+  /** Whether this till runs the cluster's nodes itself and does not share them with any other computer. */
   runsNodes(): boolean
   /** Like `startAgain`, but first moves the venue's data aside. */
   startEmpty(): void

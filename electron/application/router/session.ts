@@ -5,7 +5,7 @@ import { statesOf } from '../../terminal/states'
 import { type Base, type Implemented, signedIn } from './base'
 import { type RouterOptions, running } from './services'
 
-/** A session always belongs to the real venue, but cannot change it while the page is in training mode. */
+/** A session always belongs to the real venue, but cannot change the venue's data while the page is in training mode. */
 export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'session'> =>
   base.session.router({
     signIn: base.session.signIn.handler(async ({ input, context }) => {

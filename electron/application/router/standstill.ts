@@ -50,7 +50,7 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
       return {}
     }),
     unlock: base.standstill.unlock.handler(async ({ input, context }) => {
-      // A till that does not depend on another computer stores no manager credentials.
+      // A till stores manager credentials only if it depends on another computer.
       if (!options.standstill.topology().stop) nodeAgent()
       await options.standstill.checkManager(input)
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }

@@ -44,7 +44,7 @@ const start = () => startApp({ endpoints: [node.endpoint] }, { namespace, dataDi
 
 /**
  * Reproduces the state of a till that was killed after its sale was committed but before the response arrived. Seat 0 is
- * sold but not recorded in the journal, and the till also holds seat 1.
+ * sold, but the journal does not record the sale. The till also holds seat 1.
  */
 async function leaveOpen() {
   await openSmallVenue(keys)

@@ -8,12 +8,12 @@ import { mkdir, rm } from '../../platform/os/file-system'
 import type { StatusBoard } from '../../terminal/status'
 import type { AppOptions } from './options'
 
-/** One for an update and one for its rollback. */
+/** One backup for an update, and one for its rollback. */
 const backupsKept = 2
 
 /**
  * Backs up the till's own cluster before a different version of the application writes to it. If the backup fails, the
- * till still sells, and tries again at its next start.
+ * till sells anyway and retries the backup at its next start.
  */
 export async function backUpBeforeUpdate(
   connection: Connection,

@@ -89,7 +89,7 @@ it('accepts anonymous calls only after a cashier has opened it, and a phone only
 
 it('opens on a till that starts without a network, and uploads its scans later', async () => {
   const { app, dataDir } = venue.till.running
-  // A till first loads its list one second after starting, and has none stored until then.
+  // A till does not load its list until one second after it starts, and has no stored list before then.
   await expect.poll(() => stateAt(venue.till.admin)).toMatchObject({ listAt: expect.any(String) })
   await app.close()
   await using cable = await startFaultProxy(venue.keys.endpoints[0] ?? '')

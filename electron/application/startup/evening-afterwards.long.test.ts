@@ -24,7 +24,7 @@ const hourMs = 3_600_000
 const grid = { rows: 3, seats: 5 }
 const press = { kind: 'press', reason: 'First night', stays: true } as const
 const payments = cash(adultPrice.priceMinor)
-/** All but the last are in the first row. */
+/** All slots but the last are in the first row. */
 const slots = { envelope: 0, entry: 1, blank: 2, guest: 3, frontHold: 4, backHold: 14 }
 const ticket = (slot: number) => ({ areaId: 's1', slot, ticketType: 'front', priceType: 'adult' })
 const rangeOf = (slot: number) => [{ areaId: 's1', first: slot, last: slot }]
@@ -162,7 +162,7 @@ it('moves the evening’s records to a plan without the first row', async () => 
   })
   await expect.poll(admit).toMatchObject({ seat })
   await expectNothingTwice()
-  // A hold is removed along with its seat.
+  // When a seat is removed, its hold is removed too.
   await expectBackOnHold(slots.backHold)
   await expect.poll(() => venue.stored('lent:')).toEqual({})
 })
@@ -179,7 +179,8 @@ it('follows a merge, and keeps the figures but not the name after an erasure, ev
   await expectNothingTwice()
   const evening = await venue.backUp()
 
-  // Until the performance starts, the guest-list entry with that name might be a namesake who still needs her ticket.
+  // Until the performance starts, the guest-list entry might belong to someone with the same name who still needs a
+  // ticket.
   venue.moveClocks(1.5 * hourMs)
   await page.customerRecords.erase({ ...step(), username: buyer })
   const namings = async () =>

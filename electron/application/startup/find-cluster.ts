@@ -7,7 +7,6 @@ import type { Running } from '../../terminal/running'
 import type { StatusBoard } from '../../terminal/status'
 import type { AppOptions } from './options'
 
-/** The cluster that this terminal uses. */
 export interface FoundCluster extends Home {
   /** The endpoints at start-up. */
   endpoints: readonly string[]
@@ -17,7 +16,7 @@ export interface FoundCluster extends Home {
 
 export const loadClient = () => import('../../cluster/etcd/connection')
 
-/** Finds the cluster of the venue's computers or at the given endpoints. If there is neither, starts a local one. */
+/** Finds the cluster, either on the venue's computers or at the given endpoints. If neither applies, starts a local cluster. */
 export async function findCluster(
   options: AppOptions & { onNode?(): void },
   status: StatusBoard,

@@ -86,7 +86,7 @@ export function createApp(options: AppOptions): App {
     // The pages' state is now stale, so make them reconnect and reload it.
     for (const drop of [...pages]) drop()
   }
-  /** Waits for `wanted` across restarts. If it fails because the terminal restarted, waits for it again on the new `AppLifecycle`. */
+  /** Waits for `wanted` across restarts. If a restart makes it fail, it is called again with the new `AppLifecycle`. */
   const ofLasting = async <T>(wanted: (life: AppLifecycle) => Promise<T>): Promise<T> => {
     const begun = life
     try {

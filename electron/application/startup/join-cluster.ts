@@ -76,14 +76,14 @@ export async function joinCluster(
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   const { terminalId: id, lastLife } = keptIn(ownDir)
   const folder = `${hostname()}:${ownDir}`
-  // The folder id is created only when a till joins another cluster, so computers cloned earlier each get their own.
+  // The folder id is not created until a till joins another cluster, so computers cloned before then get different ids.
   const dataFolder = cluster.nodes
     ? { folder }
     : { folder, folderId: await keptIn(options.dataDir).folderId() }
   const terminalId = await patience.untilReached(() =>
     enrol(connection, { ...dataFolder, id }, clock).catch(async (error: unknown) => {
-      // There may be no other running till to clear the alarm. An etcd user without maintenance rights has to wait for
-      // one.
+      // Try to clear the alarm, because this may be the only running till. If its etcd user lacks maintenance rights, it
+      // has to wait for another till.
       if (isFull(error)) await resumeIfRoom(connection).catch(() => {})
       throw error
     }),

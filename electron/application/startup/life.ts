@@ -25,7 +25,7 @@ export interface AppLifecycle {
   readonly training: Training
   readonly standstill: StandstillService
   readonly offlineServices: KeptOfflineServices
-  /** Undefined while the terminal starts. */
+  /** Returns undefined while the terminal is starting. */
   services(): Services | undefined
   /** Defined only if this computer's nodes failed to start and a user is present to decide what to do. */
   rescue(): Rescue | undefined
@@ -95,7 +95,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     },
   )
   const endpoints = cluster.then(found => found.endpoints)
-  // Callers that await `endpoints` get the failure, so it is ignored here.
+  // Ignore the failure here, because callers that await `endpoints` receive it.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})
   const ready = cluster.then(async found => {
     home = found
@@ -124,8 +124,8 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     async close() {
       closing.abort()
       services = undefined
-      // The first close drops the connection, so components that are still starting fail immediately. The second closes
-      // them.
+      // The first `close` drops the connection, so that components still starting up fail immediately. The second `close`
+      // then closes those components.
       await Promise.all([running.close(), training.close()])
       await ready.catch(() => {})
       await running.close()

@@ -7,7 +7,10 @@ import { createAccess, type TillAccessService } from '../../services/tills/acces
 import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 
-/** The service that shows and changes the terminal's cluster. It works even while that cluster refuses the terminal. */
+/**
+ * Opens the service that shows and changes which cluster the terminal uses. It works even while the cluster refuses the
+ * terminal.
+ */
 export function openAccess(
   options: AppOptions,
   services: () => Services | undefined,

@@ -8,7 +8,7 @@ import { createRescue, type Rescue, type RescueOptions } from '../../services/ba
 import { journalName, lastSalesIn } from '../../services/selling/journal'
 import type { AppOptions } from './options'
 
-/** Opens the recovery actions for a till whose nodes do not start. */
+/** Opens the recovery actions for a till whose nodes fail to start. */
 export function openRescue(options: AppOptions, clock: Clock, more: Partial<RescueOptions> = {}): Rescue {
   const { dataDir, namespace = defaultNamespace, log } = options
   return createRescue({
@@ -24,7 +24,7 @@ export function openRescue(options: AppOptions, clock: Clock, more: Partial<Resc
   })
 }
 
-/** Opens the restore service for a till whose venue is on other, unreachable computers. */
+/** Opens the restore service for a till whose venue runs on other computers that are unreachable. */
 export async function openRestorer(
   options: AppOptions,
   clock: Clock,

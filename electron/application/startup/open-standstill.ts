@@ -19,7 +19,7 @@ interface StandstillDependencies {
   running: Running
 }
 
-/** The operations available at a till while its venue is unreachable. Most are loaded on demand. */
+/** The operations that a till offers while its venue is unreachable. Most are loaded on demand. */
 export function openStandstill(
   options: AppOptions,
   { home, services, status, clock, running }: StandstillDependencies,

@@ -8,7 +8,7 @@ import type { PageFiles } from '../web/serving/page-files'
 export interface AppOptions extends Partial<ClusterAccess> {
   /** This terminal's data folder, which the caller has already claimed. */
   dataDir: string
-  /** The subfolder of `dataDir` with the terminal's files for this cluster. Default: the data folder itself. */
+  /** The subfolder of `dataDir` that contains the terminal's files for this cluster. Default: the data folder itself. */
   folder?: string | undefined
   /** Protects the cluster password that an admin saves on this till. */
   secrets?: SecretStore | undefined
@@ -20,7 +20,7 @@ export interface AppOptions extends Partial<ClusterAccess> {
   nodes?: 1 | 3 | 5 | undefined
   /** Whether a user is present to decide what to do if this computer's nodes fail to start. */
   isAttended?: boolean | undefined
-  /** Users close windows without meaning to stop the venue, so the node agent outlives a windowed application. */
+  /** If the application has a window, the node agent outlives it, because users close windows without meaning to stop the venue. */
   hasWindow?: boolean | undefined
   /** Whether the host runs as a kiosk. */
   isWindow?: boolean | undefined

@@ -27,7 +27,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
     const { atMs, values, orders, kept, served, season }: Expected = JSON.parse(
       await readFile(join(dataDir, 'expected.json'), 'utf8'),
     )
-    // The clock continues from when the folder was created, so that its event is never in the past.
+    // Resume the clock at the time the folder was created, so that the folder's event is never in the past.
     const agoMs = Date.now() - atMs
     const clock = { ...systemClock, now: () => Date.now() - agoMs }
     const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })

@@ -55,7 +55,7 @@ it('recovers imported orders, season tickets, renewals and donations after resto
   await renew()
   const goods = [{ kind: 'donation' as const, priceMinor: 5_00 }]
   await page.selling.commit({ ...(await holdSingle(page, 'old-2', 0)), goods, payments: cash(35_00) })
-  // A background job queues the refund email, which may happen before or after the restore.
+  // A background job queues the refund email, and may do so before or after the restore.
   const withoutMail = async () =>
     Object.entries(await booksOf(venue)).filter(([key]) => !/^(mail:|outbox:|config:outbox$)/.test(key))
   const books = await withoutMail()

@@ -39,7 +39,7 @@ export async function moveIn(
   const { cluster, access } = options
   const nodeAgent = await access.share(joined, async () => {
     const nodeAgent = await followNodeAgent({ ...options, keeper: joined.keeper, stays: options.hasWindow })
-    // Close the node agent after the terminal, which needs it to sign off.
+    // Close the node agent after the terminal, because the terminal needs the agent in order to sign off.
     running.atLast(nodeAgent.close)
     const { nodes } = cluster
     Object.assign(cluster, {

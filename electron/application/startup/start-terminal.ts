@@ -15,7 +15,7 @@ import type { KeptOfflineServices } from './keep-offline-services'
 import type { AppOptions } from './options'
 import { moveIn, shareVenue } from './shared-home'
 
-/** Starts the counter with all capabilities, and adds the parts that it starts to `running`. */
+/** Starts the counter with all capabilities. Each part that is started is added to `running`. */
 export async function startTerminal(
   options: TerminalOptions &
     Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
@@ -76,7 +76,7 @@ async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: Term
   for await (const is of statesOf(isUnderWay, signal)) status.recovering(is)
 }
 
-/** All sites on the venue's server, in the order in which they are matched against a path. Nothing else is served. */
+/** All sites on the venue's server, in the order in which a request's path is matched. Nothing else is served. */
 async function openSites(
   settings: ServerSettings,
   services: Services,

@@ -20,8 +20,8 @@ h1{font-size:1.5em;line-height:1.2}button{font:inherit;padding:12px 24px;border:
 const escaped = (text: string) => text.replace(/[&<>"']/g, character => `&#${character.charCodeAt(0)};`)
 
 /**
- * The page behind an email's unsubscribe link. Only a POST unsubscribes, sent either by the page's button or by an email
- * client (RFC 8058). A GET changes nothing, because virus scanners follow every link.
+ * The page that an email's unsubscribe link opens. Unsubscribing requires a POST, sent either by the page's button or by
+ * an email client (RFC 8058). A GET changes nothing, because virus scanners follow every link.
  */
 export const unsubscribeSite = ({
   notifications,

@@ -16,13 +16,13 @@ import { refuse, serveSockets } from './serving/serve-sockets'
 const pagesAtMost = { ofOne: 4, ofAll: 200 }
 /** Large enough for a hundred individually chosen seats. */
 const messageBytesMax = 64 * 1024
-/** A phone that has left the venue is detected within twice this time. */
+/** The ping interval. A phone that has left the venue is detected within two intervals. */
 const pingEveryMs = 15_000
 
 const isOwnPage = ({ host, origin }: IncomingHttpHeaders) =>
   origin === `http://${host}` || origin === `https://${host}`
 
-/** Anyone who can reach the server may fetch the files. Only the kiosk's own page may connect, not pages from other sites. */
+/** Anyone who can reach the server can fetch the files, but only the kiosk's own page is allowed to connect. */
 const access: WebAccessGuard = {
   toFiles: () => undefined,
   toSocket: headers => (isOwnPage(headers) ? undefined : 'wrong-origin'),

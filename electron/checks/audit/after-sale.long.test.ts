@@ -17,9 +17,9 @@ const { eventId, hall } = smallVenue
 const venue = venueForEachTest()
 const { stateOf, openGift, giftBalance } = storedIn(venue)
 let proxy: FaultProxy
-/** Behind the proxy. */
+/** This terminal connects through the proxy. */
 let north: TestTerminal
-/** Runs right before north sends its next transaction. */
+/** Runs just before `north` sends its next transaction. */
 let beforeNext: (() => void) | undefined
 let south: TestTerminal
 

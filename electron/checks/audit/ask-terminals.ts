@@ -8,12 +8,12 @@ import { gather } from './gather'
 import type { AuditViolation } from './rule'
 import { terminalCounts } from './rules/terminal-counts'
 
-/** The keys of a crashed integrity check expire after this time. */
+/** If an integrity check crashes, its keys expire after this time. */
 const leaseTtlSeconds = 30
 /** A hung node uses up one attempt, and so does a leader election. */
 const triesAtMost = 5
 
-/** What every running terminal shows at one revision. */
+/** The state that each running terminal shows, all at the same revision. */
 export interface ShownEverywhere {
   revision: number
   shown: StoredShown[]

@@ -141,8 +141,9 @@ describe('an audit', () => {
       ...corruptions.map(([, corrupt]) => corrupt(business)),
       ...corruptDrawers.map(([, corrupt]) => corrupt(withDrawers)),
     ].flatMap(({ found }) => found.map(line => line.split(' ')[0]))
-    // Two rules cannot be broken here. etcd deletes a lease together with its keys (see leases.test.ts), and the
-    // terminals' counts are not in the keyspace (see audit-command.etcd.test.ts).
+    // Two rules cannot be broken here: `lease-over`, because etcd deletes a lease together with its keys (see
+    // leases.test.ts), and `terminal-counts`, because the counts are not in the keyspace (see
+    // audit-command.etcd.test.ts).
     expect([...new Set([...broken, 'lease-over', 'terminal-counts'])].sort()).toEqual(
       [...sentences.keys()].sort(),
     )

@@ -13,8 +13,8 @@ import { keyspaceRules } from './rules'
 const patienceMs = 5_000
 
 /**
- * Finds expired leases whose baskets or holds still exist. A lease that expired after the keys were read, and whose keys
- * were deleted with it, is not a violation.
+ * Finds expired leases whose baskets or holds still exist. It is not a violation if a lease expired after its keys were
+ * read and etcd deleted them with it.
  */
 async function findLeasesOver(connection: Connection, { baskets, claims }: Facts): Promise<Set<string>> {
   const hanging = new Map<string, string>()
@@ -33,7 +33,6 @@ async function isOver(connection: Connection, leaseId: string, key: string): Pro
   }
 }
 
-/** The result of an audit. */
 export interface AuditResult {
   /** The revision at which everything was read. */
   revision: number
@@ -52,29 +51,29 @@ export interface AuditResult {
   /** Payments less refunds for all sold orders, by currency, in minor units. The reports show the same totals. */
   kept: Record<string, number>
   violations: AuditViolation[]
-  /** Whether `populate` is running or was interrupted, which would explain violations in its orders. */
+  /** Whether `populate` is running or was interrupted. Either would explain violations in the orders that it wrote. */
   isHalfFilled?: boolean
-  /** Absent for a backup, because no till has ever used the temporary cluster in which it is verified. */
+  /** Absent for a backup, because a backup is verified in a temporary cluster that no till has used. */
   leftOpen?: LeftOpen | undefined
 }
 
 /** Lets a caller track an audit's progress and throttle it. */
 export interface AuditPace {
-  /** Called after each page with the number of keys read so far and the total. */
+  /** Called after each page with the number of keys read so far and the total number of keys. */
   onProgress?(keys: number, total: number): void
   giveWay?: GiveWay | undefined
 }
 
 /**
- * Reads the whole namespace at one revision (default: the latest) and checks every rule. It shares only key names and
- * value schemas with the code that wrote the data. It needs less than a kilobyte of memory per key.
+ * Reads the whole namespace at one revision (default: the latest) and checks every rule. The audit shares only key names
+ * and value schemas with the code that wrote the data, and needs less than a kilobyte of memory per key.
  * @throws ClusterFailure `compacted` if that revision has been compacted
  */
 export async function auditKeyspace(
   connection: Connection,
   options: AuditPace & {
     revision?: number | undefined
-    /** The state that the terminals show at that revision. */
+    /** The state that the terminals show at the audited revision. */
     shown?: readonly StoredShown[]
   } = {},
 ): Promise<AuditResult> {

@@ -15,7 +15,7 @@ export interface BackupToCheck {
   namespace: string
   /** The credentials of `root`, if the cluster has users. */
   credentials: Credentials | undefined
-  /** Whether the backup has just been taken. If so, it is rewritten without the data that the venue has erased. */
+  /** Whether the backup has just been taken. A new backup is rewritten to remove the data that the venue has erased. */
   isNew?: boolean
 }
 

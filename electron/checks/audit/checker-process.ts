@@ -21,7 +21,7 @@ export interface CheckQuestion extends BackupToCheck {
   beside?: Connection['access'] | undefined
 }
 
-/** The process's response. */
+/** The response from the checker process. */
 export type CheckAnswer = { found: CheckedBackup } | { problem: { reason: BackupProblem; message: Message } }
 
 /**

@@ -117,7 +117,8 @@ describe('the issue number of an exchanged ticket', () => {
       })
     expect(issueAt(await swap(0, 5), 5)).toBe(2)
     expect(issueAt(await swap(5, 0), 0)).toBe(3)
-    // The order no longer lists the ticket it had between two exchanges, but that ticket was issued and still counts.
+    // The order no longer lists the ticket that it had between the two exchanges, but the ticket was issued and still
+    // counts.
     await exchange(other.orderId, 5, seats(7))
     expect(issueAt(await exchange(one.orderId, 0, seats(5)), 5)).toBe(4)
   })

@@ -1,9 +1,9 @@
 import type { AuditRecord } from '../../data/keyspace'
 
 /**
- * Evidence that early releases did not write. The tills of a venue are updated one by one, so a rule that needs such
- * evidence applies to each till from the revision of its first audit record that has it. Add a row for each new rule that
- * old data cannot meet.
+ * Evidence that early releases did not write. A venue's tills are updated one by one. A rule that needs such evidence
+ * therefore applies to a till only from its first audit record that contains the evidence. Add a row for each new rule
+ * that old data cannot meet.
  */
 const shownBy = {
   numbers: (record: AuditRecord) => record.numbers !== undefined,
@@ -12,8 +12,8 @@ type EvidenceName = keyof typeof shownBy
 
 export class Evidence {
   /**
-   * The revision from which evidence is required, by name and terminal. It is 0 if the terminal's first record has the
-   * evidence, and Infinity if no record has it yet.
+   * The revision from which evidence is required, keyed by evidence name and terminal. It is 0 if the terminal's first
+   * record has the evidence, and Infinity if no record has it yet.
    */
   readonly #since = new Map<string, number>()
 

@@ -3,10 +3,10 @@ import { mirror } from '../../cluster/etcd/watch'
 import type { Decoded } from '../../data/keyspace'
 import type { Log } from '../../platform/logging/log'
 
-/** A till responds as soon as its watch delivers the query, so one that takes longer is lagging. */
+/** A till responds as soon as its watch delivers the query, so a till that takes longer than this is lagging. */
 const answerWithinMs = 3_000
 
-/** Collects the tills' answers to a query, by terminal. Resolves when all `awaited` tills have responded, or on timeout. */
+/** Collects the answers to a query, keyed by terminal. Resolves when all `awaited` tills have responded, or on timeout. */
 export function gather<Answer extends { terminalId: string }>(
   { connection, log }: { connection: Connection; log: Log },
   kind: { prefix(questionId: string): string; decode(text: string): Decoded<Answer> },

@@ -20,7 +20,7 @@ const giftMinor = 10_00
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** How many of the next transactions are applied without a response. `aheadMs` advances the clock to prevent retries. */
+/** How many upcoming transactions will be applied but get no response. `aheadMs` advances the clock to prevent retries. */
 let unanswered: number
 let patient: boolean
 let aheadMs: number

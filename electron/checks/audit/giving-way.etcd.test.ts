@@ -7,7 +7,7 @@ import { auditKeyspace } from './audit-keyspace'
 import { givingWay, usualWay } from './giving-way'
 import { keyspaceRules } from './rules'
 
-/** Works in steps, writing `meanwhile` before each one. @returns for each step, whether the work paused after it */
+/** Runs work in steps, and writes `meanwhile` before each step. @returns whether the work paused after each step */
 async function rests(meanwhile: string, way: Partial<typeof usualWay>): Promise<boolean[]> {
   const venue = (await workerCluster()).connection()
   const range = vi.fn(venue.range)

@@ -11,13 +11,13 @@ export const usualWay = {
   /** The venue is considered to be selling for this long after a till's last record. */
   sellsForMs: 60_000,
   restsPerWork: 3,
-  /** The limit for all pauses combined. etcd keeps the revision being read for an hour. */
+  /** The limit for all pauses combined, because etcd keeps the audited revision for only an hour. */
   restsAtMostMs: 10 * 60_000,
 }
 
 /**
  * Throttles long-running work while the venue is selling. Low priority alone is not enough, because the work shares
- * caches and memory with the till, and the node serving it runs at normal priority.
+ * caches and memory with the till, and the node that serves its reads runs at normal priority.
  */
 export function givingWay(venue: Pick<Connection, 'range'>, way = usualWay): GiveWay {
   const prefix = keyspace.ledger.prefix()

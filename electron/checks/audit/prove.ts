@@ -12,7 +12,7 @@ import { auditKeyspace } from './audit-keyspace'
 import { givingWay } from './giving-way'
 import { topics } from './topics'
 
-/** At most this many violations per topic are reported; `found` counts them all. */
+/** The maximum number of violations reported per topic. `found` still counts all of them. */
 const toldPerTopic = 20
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Runs one integrity check in a separate process, because parsing and cross-checking hundreds of thousands of values
- * would slow down the counter. It reports its progress, then the result.
+ * would slow down the counter. The process reports its progress and then the result.
  */
 import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
 import type { ClusterAccess } from '../../cluster/etcd/access/model'

@@ -1,7 +1,7 @@
 import type { Message } from '#shared/base/message'
 import { type coded, englishOf } from '#shared/languages/coded'
 
-/** A breach of a rule: the keys concerned, most relevant first, and what is wrong with them. */
+/** A rule violation: the keys concerned (most relevant first), and what is wrong with them. */
 export interface RuleFinding {
   keys: string[]
   detail: Message
@@ -17,7 +17,7 @@ export interface AuditViolation {
 
 type AuditRuleName = keyof typeof coded.rule
 
-/** An invariant, checked by a pure function. The catalogue has a one-sentence description under its name. */
+/** An invariant that a pure function checks. The catalogue has a one-sentence description under the rule's name. */
 export interface AuditRule<Subject> {
   readonly name: AuditRuleName
   findings(subject: Subject): Iterable<RuleFinding>

@@ -53,7 +53,7 @@ const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
   terminals: [terminalCounts],
 }
 
-/** The topic of each rule, by rule name. */
+/** The topic of each rule, keyed by rule name. */
 export const topics: ReadonlyMap<string, IntegrityCheckTopic> = new Map(
   integrityCheckTopics.flatMap(topic =>
     rulesOf[topic].map(({ name }): [string, IntegrityCheckTopic] => [name, topic]),

@@ -16,7 +16,7 @@ export interface VenueMarks {
 /** Which venue a backup belongs to, and how recent its data is. */
 export interface VenueInBackup extends VenueMarks {
   name?: string | undefined
-  /** The time of its last audit record. */
+  /** The time of the backup's last audit record. */
   lastAt?: string | undefined
   ledgers: Record<string, { lastAudit: number; lastOrder: number }>
 }

@@ -10,8 +10,8 @@ import { paidBackIn } from './money'
 import { addTo, type ReportedFigures } from './reported'
 
 /*
- * The report check's independent accounts. The reports' journal entries are transfers between accounts, whereas here each
- * account is calculated separately from its definition.
+ * The report check's independent accounts. The reports treat journal entries as transfers between accounts, whereas this
+ * module calculates each account separately from its definition.
  */
 
 /** Accounting data other than orders. */
@@ -27,11 +27,14 @@ export interface VenueAccounts {
   issuedGifts: readonly { at: string; currency: string; amountMinor: number }[]
 }
 
-/** Debits are positive. `rate` is the rate of the tax included in the amount. */
+/** Debits are positive. The amount includes tax at `rate`. */
 type AccountPosting = [day: string, account: Account, minor: number, rate?: number]
 type AccountingDayResolver = (dated: EntryTime) => string
 
-/** The balance for each account, day and rate, plus liabilities. With `until`, only the liabilities at the end of that day. */
+/**
+ * The balance for each account, day and rate, plus the liabilities. If `until` is given, returns only the liabilities at
+ * the end of that day.
+ */
 export function accountFigures(
   orders: readonly Order[],
   venue: VenueAccounts,
@@ -53,7 +56,7 @@ export function accountFigures(
   return figures
 }
 
-/** Closed months keep their stored lines. Any remaining difference for that period is posted to the first open day. */
+/** Closed months keep their stored lines. Any remaining difference for those months is posted to the first open day. */
 function withClosed(
   lines: AccountPosting[],
   { closedMonths }: VenueAccounts,
@@ -175,7 +178,10 @@ function* venueLines(
   }
 }
 
-/** Each count's discrepancy: the cash counted beyond the shift's float, its movements and the cash that its orders now show. */
+/**
+ * The discrepancy in each cash count: the counted cash minus the shift's float, its movements and the cash that its
+ * orders now show.
+ */
 function* countLines(
   orders: readonly Order[],
   venue: VenueAccounts,

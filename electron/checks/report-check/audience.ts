@@ -5,15 +5,15 @@ import { ticketEntries, wasPaid } from './entries'
 import { withoutGoods } from './goods'
 import { addTo, type ReportedFigures } from './reported'
 
-/** The customers and the events that they can attend. */
+/** The customers, and the events that they can attend. */
 interface CustomerReportData {
   users: readonly User[]
   performances: readonly Event[]
 }
 
 /**
- * Each customer's spend in `currency`, and their number of visits.
- * @param orders orders in all currencies, because a visit counts however it was paid for
+ * How much each customer has spent in `currency`, and how many visits they have made.
+ * @param orders orders in all currencies, because a visit counts regardless of how it was paid for
  */
 export function audienceFigures(
   orders: readonly Order[],
@@ -53,7 +53,7 @@ export function audienceFigures(
   return figures
 }
 
-/** Maps each username to its surviving customer record. It follows `doubles`, whereas the reports follow `mergedInto`. */
+/** Maps each username to its surviving customer record by following `doubles`. The reports follow `mergedInto` instead. */
 function ownersAmong(users: readonly User[]): Map<string, string> {
   const doubles = new Map(users.map(user => [user.username, user.doubles]))
   const kept = users.filter(user => user.role === 'customer' && !user.mergedInto && !user.erasedAt)

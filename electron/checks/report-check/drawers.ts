@@ -17,7 +17,10 @@ export interface Cash {
   drawers: readonly Drawer[]
 }
 
-/** One figure for a shift or drawer, both as stated by its Z report or shift and as calculated from the orders and movements. */
+/**
+ * Two versions of one figure for a shift or drawer: the one stated in the Z report or shift, and the one calculated from
+ * the orders and movements.
+ */
 export interface CashFigure {
   currency: string
   report: 'z-report' | 'drawer'
@@ -46,7 +49,7 @@ export function cashFigures(cash: Cash): CashFigure[] {
   return [...figures.values()]
 }
 
-/** Each closed shift's money by method, and the cash that its drawer should hold. */
+/** Each closed shift's totals by payment method, and the cash that its drawer should hold. */
 function addZReports({ orders, movements, closings }: Cash, add: AddCashFigure): void {
   const rows = new Map(closings.map(({ shift, z }) => [shift.number, `Z ${z}`]))
   const book = (
@@ -80,8 +83,8 @@ function addZReports({ orders, movements, closings }: Cash, add: AddCashFigure):
 }
 
 /**
- * Checks two things for each drawer and day. Each float equals the cash left in the drawer plus any added from the safe,
- * and the counted cash either stayed in the drawer or went to the safe.
+ * Checks two things for each drawer and day. First, each float equals the cash left in the drawer plus any cash added
+ * from the safe. Second, the counted cash either stayed in the drawer or went to the safe.
  */
 function addFloats({ movements, closings, drawers }: Cash, add: AddCashFigure): void {
   const book = (

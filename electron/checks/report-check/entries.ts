@@ -2,8 +2,8 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
 
 /*
- * The report check's independent journal, derived from each order's stored fields. It shares no calculations with
- * selling, the reports or printed documents, so that it can catch their mistakes.
+ * The report check's independent journal, derived from each order's stored fields. It shares no calculations with the
+ * code for selling, reports or printed documents, so it can catch mistakes in that code.
  */
 
 /** When an action happened. An action during a shift belongs to that shift's business day. */
@@ -18,7 +18,7 @@ export interface Booked extends EntryTime {
   till: string
 }
 
-/** A ticket added to an order or removed from it. `kept` is the change in the venue's money, fee included. */
+/** A ticket added to or removed from an order. `kept` is the change in the venue's takings, including the fee. */
 export interface TicketEntry extends Booked {
   line: TicketLine
   tickets: number
@@ -33,7 +33,7 @@ export const wasPaid = ({ status, payments }: Order) =>
   status === 'void' ||
   (status === 'other' && payments.some(payment => payment.status === 'captured'))
 
-/** A ticket's tax rate: its production's rate, falling back to the venue's. */
+/** A ticket's tax rate. This is its production's rate if there is one, and otherwise the venue's rate. */
 export const rateOf = ({ taxes }: Order, { charges }: TicketLine): number =>
   (charges ? charges.tax : taxes[0])?.basisPoints ?? 0
 
@@ -62,7 +62,7 @@ export function bookedAs(order: Order, at: string, operationId?: string): Booked
   return { at, shift, seller, till: doer?.terminalId ?? order.settledBy ?? order.terminalId }
 }
 
-/** The booking details of a refund's payout. A refund that was initially due is paid out in a separate step. */
+/** The booking details for paying out a refund. A refund first recorded as due is paid out in a separate step. */
 export function paidOutAs(order: Order, { at, dueSince, operationId }: Refund): Booked {
   const paying = dueSince && order.steps?.find(step => step.at === at && step.action === 'paid-back')
   return bookedAs(order, at, paying ? paying.operationId : operationId)
@@ -94,7 +94,7 @@ function offEach(order: Order, lines: readonly TicketLine[], offMinor: number): 
   return prices.map((price, n) => price - (left[n] ?? 0))
 }
 
-/** Entries for tickets bought together for `paidMinor`. */
+/** The entries for tickets that were bought together for `paidMinor`. */
 function bought(
   order: Order,
   lines: readonly TicketLine[],
@@ -193,6 +193,6 @@ export const bookedEntries = (order: Order): TicketEntry[] =>
       !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
   )
 
-/** Each date of a season ticket is reported under its package's name. */
+/** Each performance in a season ticket is reported under the name of the package. */
 export const priceNameOf = ({ season, priceName }: TicketLine): string =>
   [season?.name ?? [], priceName].flat().join(', ')

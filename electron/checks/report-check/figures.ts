@@ -20,9 +20,9 @@ import { addTo, type ReportedFigures } from './reported'
 type ColumnAmounts = Record<string, number>
 
 interface ExpectedFigures {
-  /** Adds to a row. With `dated`, does so only if it falls on the requested day. */
+  /** Adds amounts to a row. If `dated` is given, they are added only if it falls on the requested day. */
   add(report: ReportName, row: string, amounts: ColumnAmounts, dated?: EntryTime): void
-  /** Adds to every report that groups whole orders. */
+  /** Adds amounts to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: ColumnAmounts): void
   when(dated: EntryTime): VenueMoment
 }
@@ -34,7 +34,7 @@ export const dayName = ({ day }: VenueMoment): string => nameOfDay(day)
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
   Math.floor((2 * grossMinor * basisPoints + 10_000 + basisPoints) / (2 * (10_000 + basisPoints)))
 
-/** The figures that the reports must show for these orders of one currency, for one day or for all days. */
+/** The figures that the reports must show for these orders, which share a currency. Covers one day or all days. */
 export function figuresOf(
   orders: readonly Order[],
   momentOf: (at: number) => VenueMoment,
@@ -107,7 +107,7 @@ function bookTicket(
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
 }
 
-/** The venue owes the tax on each receipt, and a promoter bears the tax on each event's tickets. */
+/** The venue owes tax per receipt, whereas a promoter bears the tax on each event's tickets. */
 function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: ExpectedFigures): void {
   const taxable = new Map<string, number>()
   // Releases up to 0.4.0 rounded per ticket, and their receipts must stay as printed.
@@ -152,7 +152,7 @@ function bookMoney(order: Order, { add }: ExpectedFigures): void {
   }
 }
 
-/** Computes gross sales, refunds and refunds due from the order's money alone. The reports derive them from the tickets. */
+/** Computes gross sales, refunds and refunds due from the order's money alone. The reports use the tickets instead. */
 function bookTaken(order: Order, books: ExpectedFigures): void {
   const { add, book, when } = books
   const { exchanges = [], settledAt = order.startedAt } = order

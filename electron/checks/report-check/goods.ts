@@ -9,7 +9,7 @@ export function withoutGoods(order: Order): Order {
   const others = order.refunds.filter(({ isDeposit }) => !isDeposit)
   const refunds = others.map((refund, n) => {
     const isOfStep = (operationId: string | undefined) => operationId === refund.operationId
-    // When a step refunds by several methods, the goods are refunded first.
+    // When a step's refund is split across several payment methods, the goods are refunded first.
     const earlier = others.slice(0, n).filter(other => isOfStep(other.operationId))
     const leftMinor =
       priceOf(goods.filter(line => isOfStep(line.returnedIn))) - total(earlier.map(item => item.amountMinor))
@@ -53,7 +53,7 @@ export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
   const usedMinor =
     total(taken.map(payment => payment.amountMinor)) - total(returned.map(refund => refund.amountMinor))
-  // The venue also holds refunds due for goods until they are paid out.
+  // The venue also holds any refund that is due for goods until it is paid out.
   const forTickets = withoutGoods(order).refunds
   const forGoods = order.refunds
     .filter(({ isDeposit }) => !isDeposit)

@@ -34,9 +34,9 @@ export interface Difference extends Omit<FigureComparison, 'report'> {
 
 type OnProgress = (done: number, total: number) => void
 
-/** Summaries are checked for this many of the most recent days with sales. */
+/** The number of days whose summaries are checked. The most recent days with sales are used. */
 const summaryDays = 7
-/** Limits how many differences are traced, and to how many orders each, because tracing reads the reports many times. */
+/** How many differences are traced, and how many orders are listed for each. Tracing reads the reports many times. */
 export const traced = { differences: 5, orders: 3 }
 
 /** Recalculates the reports, drawers and accounts from the stored data, and compares them figure by figure. */
@@ -48,7 +48,7 @@ export const checkFigures = (
 ) =>
   fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)), onAgain)
 
-/** Like `checkFigures`, but for an existing reporting database. Tracing a difference removes orders from it. */
+/** Like `checkFigures`, but uses an existing reporting database. Tracing a difference removes orders from that database. */
 export async function checkCopy(
   connection: Connection,
   copy: WarehouseSnapshot,
@@ -123,7 +123,7 @@ async function compare(
   })
 }
 
-/** Bisects the orders to find single orders that show the difference on their own. */
+/** Bisects the orders to find individual orders that are enough to cause the difference. */
 async function causesAmong(
   orders: Order[],
   most: number,
@@ -137,8 +137,8 @@ async function causesAmong(
 }
 
 /**
- * The report check's figures, plus per-production totals of the figures for individual dates.
- * @param productionIds by event; an event without one counts as its own production
+ * Returns the report check's figures, plus each production's totals across its dates.
+ * @param productionIds keyed by event; an event without a production id counts as its own production
  */
 function withRuns(
   figures: ReportedFigures,

@@ -8,7 +8,7 @@ interface MoneyEntry {
   minor: number
 }
 
-/** All of an order's money, with each part assigned to the shift in which it moved. */
+/** All of an order's money movements, each assigned to the shift in which it took place. */
 export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEntry[] {
   // A lost sale's takings appear in a Z report only if the sale was recovered into its shift.
   const [first] = steps
@@ -34,7 +34,7 @@ const entry = (
 
 const undone = (entry: MoneyEntry): MoneyEntry => ({ ...entry, minor: -entry.minor })
 
-/** Each correction moves the payment from one method to the next, in the shift in which the correction was made. */
+/** Each correction moves the payment from one method to the next, and belongs to the shift in which it was made. */
 function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {
   const { corrected = [], amountMinor } = payment
   return corrected.flatMap((before, n) => {
@@ -44,7 +44,7 @@ function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[
   })
 }
 
-/** A charge that paid for nothing is refunded by the first `paid-back` step after the step that requested the charge. */
+/** A charge that paid for nothing is refunded by the first `paid-back` step that follows the charge's own step. */
 export function paidBackIn(payment: Payment, steps: readonly OrderStep[]): OrderStep | undefined {
   const asked = steps.findIndex(({ operationId }) => payment.paymentId.startsWith(`${operationId}.`))
   return steps.find(({ action }, n) => n > asked && action === 'paid-back')

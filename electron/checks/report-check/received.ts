@@ -2,7 +2,10 @@ import type { Order } from '#shared/orders/order'
 import { type EntryTime, wasPaid } from './entries'
 import { paidBackIn } from './money'
 
-/** The amounts that an order brought into the drawers and the bank (`net`), and drew from gift cards and vouchers (`spent`). */
+/**
+ * The amounts that an order paid into the drawers and the bank (`net`), and the amounts that it took from gift cards and
+ * vouchers (`spent`).
+ */
 export function* receivedEntries(order: Order) {
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit } = payment

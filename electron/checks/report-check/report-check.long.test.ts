@@ -41,7 +41,7 @@ function clockFromNoon(days = () => 0): Clock {
   return { ...systemClock, now: () => Date.now() + aheadMs + days() * dayMs }
 }
 
-/** Simulates five days at two tills, with a different tax, fee and rounding rule each day, and shifts open most of the time. */
+/** Simulates five days at two tills. The tax, fee and rounding rule change daily, and shifts are open most of the time. */
 async function trade(seed: number): Promise<Order[]> {
   const random = seededRandom(seed)
   let day = 0
@@ -98,7 +98,7 @@ async function trade(seed: number): Promise<Order[]> {
 const minorOf = ({ amount }: { amount: string }) =>
   Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
 
-/** The tax and net total for each rate. Tickets are taxed together, as are merchandise items with the same rate. */
+/** The tax and the net total for each rate. Tickets are taxed together, and so is all merchandise with the same rate. */
 function taxLines(order: Order): number[] {
   const { lines, goods = [] } = order
   const venueFee = order.fees[0]?.perTicketMinor ?? 0
@@ -183,7 +183,7 @@ it.each(seeds(20))(
       const grossMinor = minorOf(paper.total)
       const lines = (names: RegExp) =>
         total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
-      // The first total repeats the tickets, and the last repeats the goods.
+      // Skip the first total, which repeats the tickets, and the last total, which repeats the goods.
       const adjustments = paper.sums.slice(1, order.goods && -1)
       expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
       expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())

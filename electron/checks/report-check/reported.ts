@@ -4,10 +4,10 @@ import { readReports } from '../../data/warehouse/reports/read'
 import type { Store } from '../../data/warehouse/store'
 import { readDay } from '../../data/warehouse/summary/workbook'
 
-/** Figures keyed by report, row and column, separated by tabs. */
+/** Figures keyed by a tab-separated string of report, row and column. */
 export type ReportedFigures = Map<string, number>
 
-/** The reports for one currency. With `day`, that day's summary and the liabilities at its end. */
+/** Selects the reports for one currency. `day` selects that day's summary and the liabilities at the end of the day. */
 export interface Scope {
   currency: string
   day?: string
@@ -79,7 +79,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   pace: null,
   runs: null,
   'run-dates': { by: ['eventId'] },
-  // A day on which only a debt was paid also has a row, which repeats the totals.
+  // A day gets a row even if its only transaction was the payment of a debt. That row repeats the totals.
   'run-pace': { by: ['productionId', 'day'], isPartial: true },
   'run-zones': { by: ['zone'] },
   'run-prices': { by: ['priceName'] },
@@ -89,7 +89,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
 }
 const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])
 
-/** The figures shown by the reports. Pass `report` to read just that one and skip the others. */
+/** The figures shown by the reports. Pass `report` to read only one report. */
 export async function reported(
   store: Store,
   { currency, day, report }: Scope & { report?: ReportName },

@@ -4,7 +4,7 @@ import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
 import { addTo, type ReportedFigures } from './reported'
 
-/** All-time tax by rate. Each receipt rounds it once for its tickets and once for its merchandise. */
+/** The all-time tax for each rate. On each receipt, tax is rounded once for the tickets and once for the merchandise. */
 export function taxFigures(orders: readonly Order[]): ReportedFigures {
   const figures: ReportedFigures = new Map()
   const paid = orders.filter(wasPaid)

@@ -4,7 +4,7 @@ import { withoutGoods } from './goods'
 import { placesOf, type StoredProgramme } from './places'
 import { addTo, type ReportedFigures } from './reported'
 
-/** The figures that the production reports must show across all productions, for these orders in one currency. */
+/** The all-production totals that the production reports must show for these orders, which share a currency. */
 export function yieldFigures(
   orders: readonly Order[],
   programme: StoredProgramme,
@@ -51,7 +51,7 @@ export function yieldFigures(
   return new Map([...figures, ...averagesOf(figures)])
 }
 
-/** The average price, excluding comps, for each row that has a comps column. */
+/** The average price, excluding complimentary tickets, for each row that has a column for them. */
 function averagesOf(figures: ReportedFigures): [string, number][] {
   return [...figures.keys()]
     .filter(name => name.endsWith('\tcomps'))

@@ -11,7 +11,7 @@ const accessRecord = z.looseObject({
   v: z.literal(1),
   endpoints: z.array(z.string()).min(1),
   namespace: z.string().optional(),
-  /** The subfolder of the data folder with this terminal's files for that cluster. */
+  /** The subfolder of the data folder that contains this terminal's files for the cluster. */
   folder: z.string(),
   authority: z.string().optional(),
   certificate: z.string().optional(),
@@ -43,9 +43,9 @@ export async function readAccess(dataDir: string): Promise<AccessRecord | undefi
 }
 
 /**
- * Writes `access.json`, readable only by its owner. Secrets are encrypted if the computer has a keyring. The exception is
- * an invited till's key, because commands and the browser host cannot open the keyring, and users do not have that key to
- * pass as a flag.
+ * Writes `access.json` so that only its owner can read it. Secrets are encrypted if the computer has a keyring. An
+ * invited till's key is the exception, because commands and the browser host cannot open the keyring, and users have no
+ * copy of the key to pass as a flag.
  */
 export async function writeAccess(
   dataDir: string,
@@ -93,8 +93,8 @@ export interface AccessInUse extends ClusterAccess {
 }
 
 /**
- * Returns the given access settings, or the saved ones if no endpoints are given. Given endpoints are treated as another
- * route to the saved cluster, so the terminal keeps its subfolder.
+ * Returns the given access settings, or the saved settings if no endpoints are given. Any endpoints that are given count
+ * as another route to the saved cluster, so the terminal keeps its subfolder.
  * @throws AccessFailure if the secrets cannot be decrypted here
  */
 export async function accessInUse(
@@ -106,7 +106,7 @@ export async function accessInUse(
   if (!record || given.endpoints.length > 0) return { ...given, folder: record?.folder ?? '' }
   const { endpoints, namespace, hosts, keeper, folder } = record
   const saved = await credentialsOf(dataDir, record, secrets)
-  // Up to 0.10.0, an invited till's key was also stored in the keyring.
+  // Releases up to 0.10.0 also stored an invited till's key in the keyring.
   if (hosts && record.secrets.keptBy === 'system')
     await writeAccess(dataDir, { endpoints, namespace, hosts, credentials: saved }, folder, secrets)
   const credentials = { ...saved, ...given.credentials }

@@ -8,7 +8,7 @@ import type { ProcessIdentity } from '../../platform/os/processes'
 
 const NUMBER = /^\d{8}$/
 
-/** `holder` is missing if the claim was released, or if the machine stopped while writing it and left it unreadable. */
+/** `holder` is missing if the claim was released, or if it is unreadable because the machine stopped in mid-write. */
 export interface NumberedClaim {
   number: number
   holder?: ProcessIdentity | undefined
@@ -39,7 +39,7 @@ export class ClaimFiles {
     return claim === undefined ? this.highest() : { number, ...claim }
   }
 
-  /** Claims the folder by creating this number's file atomically. @returns false if another process got there first */
+  /** Claims the folder by atomically creating the file for this number. @returns false if another process got there first */
   async take(number: number, holder: ProcessIdentity): Promise<boolean> {
     if (!(await this.create(number, holder))) return false
     const mine = (await this.highest())?.number === number

@@ -169,7 +169,7 @@ describe('a claim on a data folder', () => {
     expect(await claims.take(12, slow)).toBe(false)
     expect(await claims.highest()).toEqual({ number: 13, holder: quick })
     await claims.giveBack(13)
-    // Claim 13 must stay. Otherwise a process that saw it could win with 14, and one that did not with 1.
+    // Claim 13 must stay. Otherwise a process that had seen it could win with claim 14, while another won with claim 1.
     expect(await claims.highest()).toEqual({ number: 13 })
     expect(await claims.take(12, slow)).toBe(false)
     expect(await readdir(join(dataDir, 'claims'))).toEqual(['00000013'])
@@ -219,7 +219,7 @@ describe('a data folder that cannot be used', () => {
     async () => {
       const closed = join(dataDir, 'closed')
       await mkdir(closed, { mode: 0o755 })
-      // Root ignores permissions, so under root the child process runs as the user `nobody`.
+      // Root ignores permissions, so when the test runs as root, the child process runs as `nobody`.
       const isRoot = process.getuid?.() === 0
       await chmod(dataDir, 0o755)
       await chmod(closed, 0o555)

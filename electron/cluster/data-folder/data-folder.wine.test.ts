@@ -5,7 +5,7 @@ import { describeOnWindows, startTill } from '../../tools/testing/wine'
 describeOnWindows('a data folder on Windows', windows => {
   const dataDir = 'C:\\Keane, Nóra\\100% #1 Театр'
 
-  /** Opens `run.json` exclusively, as a backup program does. `forMs` starts when a till tries to replace the file. */
+  /** Opens `run.json` exclusively, as a backup program does. The `forMs` timer starts when a till tries to replace the file. */
   async function holdRunRecord(forMs: number) {
     const script = `process.chdir(process.argv[1]); fs.openSync('run.json', 0x10000000); console.log('held')
       const hasDraft = () => fs.readdirSync('.').some(name => name.startsWith('run.json.'))

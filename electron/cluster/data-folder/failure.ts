@@ -22,7 +22,10 @@ export function startFailure(dataDir: string, error: unknown): unknown {
   return isDisk || isShut ? dataFolderFailure(dataDir, error) : error
 }
 
-/** Recursive mkdir reports "no such file" if the disk rejects new folders. Creating just the first reveals the real error. */
+/**
+ * Recursive mkdir reports "no such file" if the disk rejects new folders. Creating only the first missing folder reveals
+ * the real error.
+ */
 function reasonOf(error: NodeJS.ErrnoException): NodeJS.ErrnoException {
   const { code, syscall, path } = error
   if (code !== 'ENOENT' || syscall !== 'mkdir' || path === undefined) return error

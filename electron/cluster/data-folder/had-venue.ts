@@ -2,8 +2,8 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Whether a till has sold from this folder on its own nodes, even if their files are gone. If so, an empty cluster means
- * that data was lost. A till that used another till's cluster never had such data.
+ * Whether a till has ever sold from this folder using its own nodes, even if the nodes' files are gone. If so, an empty
+ * cluster means that data was lost. A till that used another till's cluster had no such data to lose.
  */
 export function hadVenue(dataDir: string): boolean {
   const has = (name: string) => existsSync(join(dataDir, name))

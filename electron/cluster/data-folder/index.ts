@@ -9,8 +9,8 @@ import { DataFolderFailure, dataFolderFailure } from './failure'
 import { type RunRecord, readRunning, removeRunRecord, writeRunRecord } from './run-record'
 
 /**
- * Without a version check, a till would mistake newer formats of these files for corruption, and would replace the files
- * or advise the user to.
+ * Without a version check, a till would mistake a newer format of these files for corruption. It would then replace the
+ * files, or advise the user to replace them.
  */
 const irreplaceable = ['terminal.json', 'cluster.json', 'access.json', 'invited.json', 'ticket-key.json']
 const newer = z.object({ v: z.number().gt(1) })
@@ -59,16 +59,16 @@ export interface TakenFolder {
   outcome: 'taken'
   holder: ProcessIdentity
   /**
-   * Resolves with the holder's record once it has published its address (and its endpoints, if `wanted` asks for them).
-   * Resolves with `ended` if the holder exits, or `silent` after `withinMs`. If the holder is shutting down, waits for it
-   * to exit.
+   * Resolves with the holder's record once the holder has published its address (and its endpoints, if `wanted` asks for
+   * them). Resolves with `ended` if the holder exits, or with `silent` after `withinMs`. If the holder is shutting down,
+   * waits for it to exit.
    */
   found(withinMs: number, wanted?: 'address' | 'endpoints'): Promise<RunRecord | 'ended' | 'silent'>
 }
 
 /**
  * Claims a data folder for this process, creating the folder if necessary. If several processes try concurrently, exactly
- * one wins. Claims from exited processes are ignored, however they exited.
+ * one wins. A claim is ignored if its process has exited for any reason.
  *
  * @throws DataFolderFailure with a user-facing message if the folder cannot be used
  */

@@ -24,7 +24,7 @@ export function keptIn(dataDir: string) {
     /** The id this terminal was enrolled under, such as `T03`. */
     terminalId: {
       ...terminalId,
-      /** @throws DataFolderFailure, because silently taking a new id would orphan the old id's journal */
+      /** @throws DataFolderFailure rather than silently taking a new id, which would orphan the old id's journal */
       read: () =>
         terminalId.read().catch(cause => {
           throw new DataFolderFailure(coded.start.identityUnreadable(join(dataDir, 'terminal.json')), {
@@ -43,17 +43,20 @@ export function keptIn(dataDir: string) {
       await folderId.write(drawn)
       return drawn
     },
-    /** Maps each default subfolder that belongs to another venue's till to the subfolder used instead. Checked at every start. */
+    /**
+     * If a default subfolder belongs to another venue's till, this maps it to the subfolder to use instead. It is checked
+     * at every start.
+     */
     tillFolders: orNothing(
       keptValue(join(dataDir, 'till-folders.json'), 'folders', z.record(z.string(), z.string())),
     ),
-    /** The id of this terminal's last start. A copy of the folder has an earlier id. */
+    /** The id of this terminal's last start. A copy of the folder contains the id of an earlier start. */
     lastLife: orNothing(keptValue(join(dataDir, 'life.json'), 'life', id)),
     /** The version of the application that last ran this folder's own cluster. */
     lastVersion: orNothing(keptValue(join(dataDir, 'version.json'), 'version', z.string())),
     /** A hash of the code that `--join` last used to join a venue. */
     joinedWith: orNothing(keptValue(join(dataDir, 'joined.json'), 'code', z.string())),
-    /** The managers who may fail over or restore at this till while the cluster is unreachable. */
+    /** The managers who are allowed to fail over or restore at this till while the cluster is unreachable. */
     managers: orNothing(
       keptValue(
         join(dataDir, 'managers.json'),
@@ -73,7 +76,7 @@ export function keptIn(dataDir: string) {
     ),
     /** The key that signs this terminal's tickets, as base64-encoded PKCS #8. It never leaves this folder. */
     ticketKey: keptValue(join(dataDir, 'ticket-key.json'), 'privateKey', z.string().min(1)),
-    /** The mail server's password, and the server that it was entered for. It never leaves this folder. */
+    /** The mail server's password, and the server that it was entered for. The password never leaves this folder. */
     mailPassword: orNothing(
       keptValue(
         join(dataDir, 'mail-password.json'),
@@ -83,7 +86,7 @@ export function keptIn(dataDir: string) {
     ),
     /** The cluster that was last compared with this terminal's journal. */
     clusterSeen: orNothing(keptValue(join(dataDir, 'cluster-seen.json'), 'clusterId', z.string())),
-    /** The revision of the last erasure after which this journal was rewritten. */
+    /** The revision of the last erasure that was applied to this journal. */
     erasedFrom: (journal: 'sales' | 'changes') =>
       orNothing(keptValue(join(dataDir, `erased-from-${journal}.json`), 'revision', z.number())),
     /** The cluster's storage usage over recent days, as seen by this terminal. */
@@ -117,7 +120,7 @@ export function keptIn(dataDir: string) {
     ),
     /** The result of the last integrity check. */
     proof: keptValue(join(dataDir, 'proof.json'), 'result', integrityCheckResult),
-    /** The last summary that this terminal wrote, and its location. The day is a count of days since 1970-01-01. */
+    /** The last summary that this terminal wrote, and where it was saved. The day is counted from 1970-01-01. */
     summary: orNothing(
       keptRecord(
         join(dataDir, 'summaries.json'),
@@ -136,8 +139,8 @@ export function keptIn(dataDir: string) {
       ),
     ),
     /**
-     * The tills on other computers that use this till's cluster. Anyone with the certificate authority's key from this
-     * file can grant access to any client.
+     * The tills on other computers that use this till's cluster. The file also contains the certificate authority's key,
+     * and anyone who has that key can grant access to any client.
      */
     invited: keptRecord(join(dataDir, 'invited.json'), invitedRecord),
   }
@@ -181,7 +184,7 @@ function keptEach<Shape extends z.ZodType>(folder: string, shape: Shape) {
   }
 }
 
-/** Treats an unreadable file as missing. Use it for values whose loss only causes a check or a write to be repeated. */
+/** Treats an unreadable file as missing. Use this where losing the value only means repeating a check or a write. */
 function orNothing<T, Kept extends { read(): Promise<T | undefined> }>(kept: Kept): Kept {
   return { ...kept, read: () => kept.read().catch(() => undefined) }
 }

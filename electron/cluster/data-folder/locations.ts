@@ -14,7 +14,7 @@ export interface Surroundings extends OsUser {
 
 const here = (): Surroundings => ({ locations: platform.locations, environment: process.env, home })
 
-/** The user's home folder. If `HOME` is empty or relative, it comes from the system's user database. */
+/** The user's home folder. If `HOME` is empty or relative, the folder is read from the system's user database. */
 function home(): string {
   for (const find of [homedir, () => userInfo().homedir]) {
     try {

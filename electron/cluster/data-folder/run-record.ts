@@ -10,15 +10,15 @@ const runRecord = z.looseObject({
   /** The process's start time, as the system reports it. The pid alone may belong to another program by now. */
   startedAt: z.string(),
   host: z.enum(['browser', 'desktop']),
-  /** Whether it runs as a kiosk. */
+  /** Whether the process runs as a kiosk. */
   isWindow: z.boolean().optional(),
   /** The process is shutting down, so its address should not be used. */
   isEnding: z.boolean().optional(),
-  /** It was started with `--demo`, and cannot sell yet. */
+  /** The process was started with `--demo` and cannot sell yet. */
   isLoadingDemo: z.boolean().optional(),
   /** The application's URL for a browser, including its token. The desktop host has none. */
   address: z.string().optional(),
-  /** The URL, including its token, at which the process accepts commands from other processes using this data folder. */
+  /** The URL (with its token) at which the process accepts commands from other processes that use this data folder. */
   control: z.string().optional(),
   /** The cluster's client endpoints; missing until they are known. */
   endpoints: z.array(z.string()).optional(),
@@ -36,7 +36,7 @@ export function writeRunRecord(dataDir: string, record: RunRecord): Promise<void
   return writeJsonFile(pathIn(dataDir), record)
 }
 
-/** Only the process that owns the folder may call this. */
+/** Call this only from the process that owns the folder. */
 export function removeRunRecord(dataDir: string): Promise<void> {
   return rm(pathIn(dataDir), { force: true })
 }

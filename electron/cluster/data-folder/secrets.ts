@@ -1,9 +1,9 @@
 /** Encrypts secrets for storage on disk, if the computer supports it. */
 export interface SecretStore {
-  /** `file` means unencrypted. Anyone who can read the file has the secrets, so it must be readable only by its owner. */
+  /** `file` means that the secrets are not encrypted, so the file must be readable only by its owner. */
   keptBy(): Promise<'system' | 'file'>
   seal(text: string): Promise<string>
-  /** @throws if it was sealed by another user or on another computer */
+  /** @throws if the secret was sealed by another user or on another computer */
   open(sealed: string): Promise<string>
 }
 

@@ -2,7 +2,7 @@ import { ClusterFailure } from './model'
 
 const triesAtMost = 3
 
-/** Runs a long read at the latest revision, and restarts it if *Reclaim space* compacts that revision in the meantime. */
+/** Runs a long read at the latest revision. Restarts the read if *Reclaim space* compacts that revision in the meantime. */
 export async function fromTheNewest<T>(read: () => Promise<T>, onAgain?: () => void): Promise<T> {
   for (let tries = 1; ; tries++) {
     try {

@@ -6,11 +6,11 @@ const settledMs = 30_000
 const againMs = 250
 
 /**
- * Adds a member to the running cluster. It copies the data as a learner, so it cannot endanger the quorum, and is
+ * Adds a member to the running cluster. The member copies the data as a learner, so it cannot endanger the quorum. It is
  * promoted as soon as it has caught up.
  * @param start called to start the member once it has been added to the cluster
- * @param withinMs how long catching up may take, unless `signal` aborts
- * @throws ClusterFailure, including when a member already has that address; the cluster is left unchanged
+ * @param withinMs the time limit for catching up, unless `signal` aborts first
+ * @throws ClusterFailure, for example if a member already has that address; the cluster is left unchanged
  */
 export async function admitMember(
   care: ClusterCare,
@@ -92,11 +92,12 @@ async function settled<T>(
     } catch (error) {
       if (!(error instanceof ClusterFailure)) throw error
       isOpen ||= error.kind === 'outcome-unknown'
-      // A matching member list can only be the result of our change if a response was lost.
+      // Check the member list only after a lost response. Otherwise a match cannot be the result of our change.
       const members = isOpen ? await care.members().catch(() => undefined) : undefined
       const done = members && outcome(members)
       if (done !== undefined) return done
-      // After a lost response, a rejection may mean that the change was applied and the list came from a lagging member.
+      // After a lost response, a rejection may mean that the change was applied, but that a lagging member sent a stale
+      // list.
       if ((error.kind === 'refused' && !isOpen) || performance.now() > giveUpAt) throw error
       await pause(againMs)
     }

@@ -17,14 +17,14 @@ export interface KeyValue {
   leaseId: string | undefined
 }
 
-/** A condition for running a transaction's `success` list. All compares see the state before the transaction. */
+/** A condition for running a transaction's `success` list. All comparisons see the state before the transaction. */
 export type Compare =
   | { key: string; target: 'create' | 'mod' | 'version'; is: '=' | '!=' | '<' | '>'; revision: number }
   | { key: string; target: 'value'; is: '=' | '!='; value: string }
   /** Every key from `key` (inclusive) to `rangeEnd` (exclusive). */
   | { key: string; rangeEnd: string; target: 'create' | 'mod'; is: '=' | '<' | '>'; revision: number }
 
-/** One operation in a transaction. A key may be written only once per transaction, including nested transactions. */
+/** One operation in a transaction. Each key can be written only once per transaction, including its nested transactions. */
 export type Op =
   | { op: 'put'; key: string; value: string; leaseId?: string | undefined; ignoreLease?: boolean }
   | { op: 'delete'; key: string }
@@ -39,7 +39,7 @@ export interface Txn {
   failure?: readonly Op[]
 }
 
-/** The result of one `Op`. Results are in the order of the list that ran. */
+/** The result of one `Op`. Results are in the same order as the operations that ran. */
 export type OpResult =
   | { op: 'put' | 'delete'; count: number }
   | { op: 'get'; kvs: KeyValue[]; count: number }
@@ -54,7 +54,7 @@ export interface TxnResult {
   written?: KeyWrite[]
 }
 
-/** A key before and after a transaction. Either side is undefined if the key did not exist at that point. */
+/** A key's state before and after a transaction. Either state is undefined if the key did not exist at that point. */
 export interface KeyWrite {
   key: string
   former: Pick<KeyValue, 'value' | 'leaseId'> | undefined
@@ -71,7 +71,7 @@ export interface RangeResult {
   more: boolean
 }
 
-/** One key's change, in revision order. A delete carries only the key and the revision that deleted it. */
+/** A change to one key. Changes arrive in revision order. A delete carries only the key and the revision that deleted it. */
 export type KeyValueChange =
   | { type: 'put'; key: string; kv: KeyValue; revision: number; former?: KeyValue }
   | { type: 'delete'; key: string; revision: number; former?: KeyValue }
@@ -90,9 +90,9 @@ export class ClusterFailure extends MessageError {
     readonly kind: FailureKind,
     message: Message,
     /**
-     * The cause, if it is one that callers act on. The first write that fails with `no-space` is `outcome-unknown`,
-     * because etcd applies the write that exceeds its quota and still returns the error. However, etcd did respond, so
-     * the write is no longer in flight and a read reveals its outcome.
+     * The cause, if callers need to act on it. The first write that fails with `no-space` is `outcome-unknown`, because
+     * etcd applies the write that exceeds its quota and still returns the error. However, etcd did respond, so the write
+     * is no longer in flight and a read reveals its outcome.
      */
     readonly reason?:
       | 'lease-not-found'
@@ -102,10 +102,13 @@ export class ClusterFailure extends MessageError {
       /** The request is invalid regardless of the cluster's contents, which means a bug in our code. */
       | 'malformed'
       | 'permission-denied'
-      /** Never sent, because the venue's format version is too high for this release or too low for the value. */
+      /** The request was not sent, because the venue's format version is too high for this release or too low for the value. */
       | 'house-newer'
       | 'house-older'
-      /** Never sent, because changes are being recovered after a restore, or an unrecoverable change has locked a key. */
+      /**
+       * The request was not sent, because changes are being recovered after a restore, or because an unrecoverable change
+       * has locked a key.
+       */
       | 'recovering'
       | 'locked'
       | 'closed',
@@ -118,7 +121,7 @@ export class ClusterFailure extends MessageError {
 export const isFull = (error: unknown): error is ClusterFailure =>
   error instanceof ClusterFailure && error.reason === 'no-space'
 
-/** Whether the cluster rejects all writes until it is repaired manually, because it is full or corrupt. */
+/** Whether the cluster is full or corrupt, and so rejects all writes until it is repaired manually. */
 export function needsMending(error: unknown): error is ClusterFailure {
   return error instanceof ClusterFailure && (error.reason === 'no-space' || error.reason === 'corrupt')
 }
@@ -142,7 +145,7 @@ export interface CallOptions {
 export interface MemberDetails {
   version: string
   leader: boolean
-  /** Replicates the data, but does not vote until it is promoted. */
+  /** A learner replicates the data, but does not vote until it is promoted. */
   learner: boolean
   raftIndex: number
   appliedIndex: number
@@ -175,7 +178,7 @@ export type MemberStatus = { endpoint: string } & (
 /** An entry in the cluster's member list. The member need not be running. */
 export interface EtcdMember {
   memberId: string
-  /** Empty until it has started for the first time. */
+  /** Empty until the member has started for the first time. */
   name: string
   peerUrls: string[]
   clientUrls: string[]
@@ -184,28 +187,28 @@ export interface EtcdMember {
 
 /** Cluster maintenance operations, none of which is needed for a sale. All ids are hexadecimal. */
 export interface ClusterCare {
-  /** Any member can answer, even without a quorum. With `agreed`, the list requires a quorum and is never stale. */
+  /** Any member can answer, even without a quorum. If `agreed` is set, a quorum is required and the list is never stale. */
   members(options?: { agreed?: boolean }): Promise<EtcdMember[]>
-  /** The member's metrics in Prometheus text format; rejects if they cannot be reached. */
+  /** The member's metrics in Prometheus text format. Rejects if the metrics cannot be fetched. */
   metrics(endpoint: string): Promise<string>
   /** Releases the disk space used by deleted data. The member is unresponsive until this finishes. */
   defragment(endpoint: string): Promise<void>
   /** Each alarm with the id of the member that raised it; `0` means all members. Needs a quorum. */
   alarms(): Promise<{ memberId: string; alarm: string }[]>
-  /** Clears the alarms whose cause may be gone: space alarms, and alarms of removed members. */
+  /** Clears the alarms that may no longer apply: space alarms, and alarms raised by removed members. */
   disarm(): Promise<void>
   /** Transfers leadership to another member. */
   moveLeader(toMemberId: string): Promise<void>
-  /** @returns the new member's id. It has no vote until it is promoted. */
+  /** @returns the new member's id. The member cannot vote until it is promoted. */
   addLearner(peerUrl: string): Promise<string>
   /** Refused until the learner has caught up. */
   promote(memberId: string): Promise<void>
   remove(memberId: string): Promise<void>
 }
 
-/** The only interface to the cluster. It always rejects with a `ClusterFailure`. */
+/** The only interface to the cluster. Every error that it rejects with is a `ClusterFailure`. */
 export interface Connection {
-  /** The endpoints in use. A connection that was given all the members follows membership changes. */
+  /** The endpoints in use. If the connection was given every member's endpoint, this list follows membership changes. */
   readonly endpoints: readonly string[]
   readonly namespace: string
   /** The current access settings, for code that opens its own connection. */
@@ -229,13 +232,12 @@ export interface Connection {
   ): AsyncIterable<RangeResult>
   /**
    * Commits a no-op to the disks of a quorum, with bounded retries.
-   * @param options.atOnce tries all members in parallel, because trying them in turn costs a timeout for each
-   * unresponsive one
+   * @param options.atOnce try all members in parallel, which avoids waiting for a timeout on each unresponsive member
    */
   confirm(options?: CallOptions & { atOnce?: boolean }): Promise<void>
   /** The `performance.now()` time at which a quorum last confirmed a transaction, or 0 if it never has. */
   readonly confirmedAt: number
-  /** Sent exactly once, to one member. */
+  /** The transaction is sent exactly once, to one member. */
   txn(txn: Txn, options?: CallOptions & { withFormer?: boolean }): Promise<TxnResult>
 
   leases: {
@@ -251,12 +253,12 @@ export interface Connection {
   /** Opens a raw watch on the keys under `prefix`, starting at `startRevision`. Only `cluster/watch` uses this. */
   openWatch(request: WatchRequest): WatchStream
   /**
-   * Calls `listener` when a response comes from a different cluster than the previous one.
+   * Calls `listener` when a response comes from a different cluster than the previous response did.
    * @returns a function that removes the listener.
    */
   onClusterChanged(listener: (clusterId: string) => void): () => void
 
-  /** Queries each endpoint individually, in parallel. One that does not respond within `deadlineMs` gets a `problem`. */
+  /** Queries all endpoints in parallel. An endpoint that does not respond within `deadlineMs` gets a `problem`. */
   members(options?: CallOptions): Promise<MemberStatus[]>
   /**
    * Streams one member's entire store, including all namespaces, in the format of `etcdctl snapshot save`. It uses a
@@ -277,9 +279,9 @@ export interface SnapshotPart {
 export interface WatchRequest {
   prefix: string
   startRevision: number
-  /** Each change also has the key's `former` state. */
+  /** Whether each change includes the key's `former` state. */
   withFormer?: boolean | undefined
-  /** The endpoint whose watch just failed. A different one is used if available. */
+  /** The endpoint whose watch just failed. A different endpoint is used if one is available. */
   avoid?: string | undefined
   /** Revisions are delivered complete and in order. */
   onResponse(response: WatchResponse): void
@@ -289,7 +291,7 @@ export interface WatchRequest {
 
 export interface WatchResponse {
   clusterId: string
-  /** The member's revision when it sent the response. A member may lag behind the one used before. */
+  /** The member's revision when it sent the response. This member may lag behind the member that was used before. */
   revision: number
   /** True for the first response, which confirms that the watch is established. */
   created: boolean

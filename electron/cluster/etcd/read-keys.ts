@@ -14,7 +14,7 @@ export async function* readEach(
   }
 }
 
-/** Omits keys that do not exist. A long list takes several requests, so it is not read at a single revision. */
+/** Omits keys that do not exist. A long list takes several requests, so the values may come from different revisions. */
 export async function readKeys(
   connection: Connection,
   keys: Iterable<string>,

@@ -7,13 +7,13 @@ import { applicationId } from '../../platform/installation'
 import { platform } from '../../platform/os'
 import { mkdir, rm } from '../../platform/os/file-system'
 
-/** The node agent's last argument when the system starts it. */
+/** The last command-line argument passed to the node agent when the system starts it. */
 export const byItself = '--by-itself'
 
 /** The environment variables that the node agent needs to find etcd. Windows may not have loaded the user's profile at boot. */
 const passedOn = /^(PATH|ETCD_BIN|TICKETCD_CACHE_DIR|ELECTRON_RUN_AS_NODE|(LOCAL)?APPDATA)$/i
 
-/** Adds or removes this node agent's boot entry. It runs at every start, so the entry stays correct after an update. */
+/** Adds or removes this node agent's boot entry. Called at every start, so that the entry stays correct after an update. */
 export async function startAtBoot(
   script: string,
   dataDir: string,

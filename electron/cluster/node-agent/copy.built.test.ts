@@ -72,7 +72,7 @@ describe.skipIf(!mayMakeNetworks())(
       await untilCopy(office)
       await office.sell()
       await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([])
-      // Its refund has been recovered too, so that seat is available.
+      // The refund has been recovered too, so that seat is available.
       await foyer.sell(3)
       expect(readdirSync(office.dataDir)).toContainEqual(expect.stringMatching(/^etcd-until-/))
       expect(await office.command('audit')).toMatchObject({ ok: true, orders: 6 })
@@ -87,7 +87,7 @@ describe.skipIf(!mayMakeNetworks())(
       await foyer.stayOffFor(365 * 24)
       for (let n = 0; n < entriesPerSnapshot; n++) await office.sell()
       await office.asAdmin(page => page.cluster.begin({ task: 'compact' }))
-      // After a restart, the primary only has the log since its last snapshot.
+      // After a restart, the primary has only the log entries written since its last snapshot.
       await office.shutDown()
       await office.switchOn()
       await office.sell()

@@ -15,7 +15,7 @@ import {
 import { nameIn } from './rules/view'
 import { isServing, leaderIn } from './rules/word'
 
-/** Admin decisions about the computers. Each is recorded in the roster, and the leader's node agent carries it out. */
+/** An admin's decisions about the computers. Each is recorded in the roster and carried out by the leader's node agent. */
 export function decisions(
   { identity, memory, sight }: NodeAgentDependencies,
   links: AgentLinks,
@@ -69,7 +69,7 @@ export function decisions(
       await change(roster => withKeepsData(roster, id, keepsData))
     },
 
-    /** A stolen computer's access is revoked even if sales cannot continue without it. */
+    /** A stolen computer's access is revoked even if sales cannot continue without that computer. */
     async strike({ id, isStolen }: { id: string; isStolen: boolean }): Promise<void> {
       if (id === identity.id) throw refused('itself')
       if (isStolen) nameOf(id)
@@ -85,7 +85,7 @@ export function decisions(
       else links.all.get(id)?.send({ is: 'drill' })
     },
 
-    /** The node restarts with a quota that fits its data. If it is the only voter, sales pause until it is back. */
+    /** Restarts the node with a quota that fits its data. If the node is the only voter, sales pause until it is back. */
     async restartNode(id: string): Promise<void> {
       if (id === identity.id) await node.restart()
       else links.all.get(id)?.send({ is: 'restart' })

@@ -14,11 +14,11 @@ import type { AgentUpdate } from './news'
 import type { AgentCommands } from './orders'
 import { refused } from './refuse'
 
-/** The handle that the application or a command holds on a data folder's node agent. */
+/** A handle on a data folder's node agent, used by the application and by commands. */
 export interface NodeAgent extends ObservableState<AgentUpdate> {
   /** @throws Refusal */
   ask: ControlCaller<AgentCommands>
-  /** Stops the node agent and its node, unless it is set to keep running or has other followers. */
+  /** Stops the node agent and its node, unless the agent is set to keep running or has other followers. */
   close(): Promise<void>
 }
 
@@ -26,7 +26,7 @@ export interface AgentFollowOptions {
   dataDir: string
   /** The node agent's subfolder. */
   keeper: string
-  /** On a computer that stores data, the node agent keeps running after this process exits. */
+  /** Whether the node agent keeps running after this process exits. Applies only to a computer that stores data. */
   stays?: boolean | undefined
   log: Log
 }
@@ -35,7 +35,8 @@ const startsWithinMs = 60_000
 const startAgainMs = 1_000
 
 /**
- * Connects to a data folder's node agent. Starts a new one if none is running, if it dies, or if it is an older version.
+ * Connects to a data folder's node agent. Starts a new agent if none is running, or if the current agent dies or is an
+ * older version.
  * @throws DataFolderFailure
  */
 export async function followNodeAgent(options: AgentFollowOptions): Promise<NodeAgent> {

@@ -1,7 +1,7 @@
 /**
  * The node agent's process: `keeper DATA_FOLDER SUBFOLDER`. It is separate from the till, so that a busy till cannot
- * stall voting and closing the till does not stop its node. See docs/internals/computers.md.
- * The script keeps the name `keeper`, which installed start-at-boot entries refer to.
+ * stall voting, and so that the node keeps running when the till is closed. See docs/internals/computers.md. The script
+ * is still named `keeper`, because installed start-at-boot entries refer to that name.
  */
 
 import { join } from 'node:path'
@@ -16,13 +16,13 @@ import type { AgentUpdate } from './news'
 import type { AgentCommands } from './orders'
 import { runNodeAgent } from './run'
 
-/** How long the parent process has to connect. */
+/** How long the parent process is given to connect. */
 const calledWithinMs = 30_000
 const lookEveryMs = 2_000
 
 const [script = '', dataDir = '', subfolder = '', startedHow] = process.argv.slice(1)
 const folder = join(dataDir, subfolder)
-// The parent reads startup errors from stderr, but may exit later.
+// The parent reads startup errors from stderr. Ignore write errors, because the parent may exit later.
 process.stderr.on('error', () => {})
 
 /** The data folder may have joined another venue or been deleted. */

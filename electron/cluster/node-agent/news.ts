@@ -5,11 +5,11 @@ import type { InvitationsState } from '#shared/tills/invitations-contract'
 export interface AgentUpdate {
   version: string
   house: Topology
-  /** The voters' nodes on this computer's loopback, the leader's first. */
+  /** The loopback endpoints of the voting nodes, leader first. */
   endpoints: string[]
-  /** The computers' names, by their endpoints. */
+  /** The computers' names, keyed by endpoint. */
   names: Record<string, string>
-  /** This computer's node, while it has all the data. */
+  /** The endpoint of this computer's node. Set only while the node has all the data. */
   ownEndpoint?: string | undefined
   inviting: Pick<InvitationsState, 'invitation' | 'ended'>
 }

@@ -28,7 +28,7 @@ describeOnWindows('a primary and its standby on Windows', windows => {
     const invite = ['invite', '--keeps-data', '--address', '127.0.0.1', '--json', '--data-dir', office]
     const { code } = JSON.parse((await windows.run(windows.command(...invite))).stdout)
     const standby = await startTill(windows, foyer, windows.command('--join', code))
-    // etcd for Windows crashes once when it receives the data, because it renames a file that it has open.
+    // On Windows, etcd crashes once on receiving the data, because it renames a file that it has open.
     await until('the standby has all data', () => hasStandby(standby))
     await standby.signIn()
     await standby.sell(1)

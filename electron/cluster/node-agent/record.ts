@@ -16,7 +16,7 @@ const venueRecord = z.looseObject({
   reached,
   lastHeard: z.record(z.string(), z.object({ address: z.string(), at: z.string().optional() })),
   lastRun: z.object({ at: z.number(), isClean: z.boolean() }).optional(),
-  /** When its node last had a leader. */
+  /** When this computer's node last had a leader. */
   ledAt: z.string().optional(),
   /** The name of the embedded node that the node agent takes over from its application. */
   adopts: z.string().optional(),
@@ -76,7 +76,7 @@ export function remember(folder: string, read: VenueRecord) {
     },
     set,
     save: () => queue.execute(() => write(now)),
-    /** For a change that must not be visible until it is on disk. */
+    /** Use this for a change that must not be visible until it is on disk. */
     commit: (edit: (record: VenueRecord) => Partial<VenueRecord>) =>
       queue.execute(async () => {
         await write({ ...now, ...edit(now) })

@@ -108,8 +108,8 @@ export async function runNodeAgent(
     return {
       version,
       house: isEarly ? { ...topology, stop: { is: 'starting' }, heir: undefined } : topology,
-      // A barred till gets only its own stopped node, because another till on the same machine may be forwarding the
-      // other nodes.
+      // A barred till gets only the endpoint of its own stopped node. Another till on the same machine might be
+      // forwarding the other nodes' ports.
       endpoints: (barring() ? [me] : votersIn(roster))
         .sort((a, b) => rankOf(b) - rankOf(a))
         .map(id => urlOf(roster, id, 'client')),
@@ -131,7 +131,7 @@ export async function runNodeAgent(
   }
 
   let spoken: unknown
-  /** Propagates a change to the forwarded ports, the followers and, if it affects them, the other computers. */
+  /** Propagates a change to the forwarded ports and the followers, and to the other computers if it affects them. */
   function spread(): void {
     forward()
     options.onNews(news())
@@ -205,7 +205,7 @@ export async function runNodeAgent(
         return code
       },
     },
-    /** @param isClean whether this is a clean shutdown, after which the node may start without a prompt for a week. */
+    /** @param isClean whether the shutdown is clean. If so, the node can start without a prompt for the next week. */
     async end(isClean: boolean): Promise<void> {
       for (const each of backgroundJobs) void each.close()
       await node.whileStopped(async (_, hasRun) => {

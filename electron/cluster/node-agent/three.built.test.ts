@@ -41,7 +41,7 @@ describe.skipIf(!mayMakeNetworks())(
     })
     afterAll(() => site[Symbol.dispose]())
 
-    /** Cuts the power to all computers after each membership change, until there are this many voters. */
+    /** Cuts the power to all computers after each membership change, until the number of voters reaches `voters`. */
     async function withPowerCuts(voters: number): Promise<void> {
       const members = async () => (await office.generation())?.members
       while ((await members())?.list.filter(({ votes }) => votes).length !== voters) {

@@ -5,7 +5,7 @@ import { aggregate } from './aggregate'
 
 const since = '0.11.0'
 
-/** The account that signs in with an unconfirmed lower-case address. The same address may also have a confirmed owner. */
+/** The account that signs in with an unconfirmed address (in lower case). The address can also have a confirmed owner. */
 export const unconfirmed = aggregate('unconfirmed', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',
@@ -16,7 +16,7 @@ export const unconfirmed = aggregate('unconfirmed', ['address'], z.looseObject({
   since,
 })
 
-/** The code that was emailed to the address with this hash, on a one-day lease. */
+/** The code that was emailed to an address, keyed by the address's hash. The key has a one-day lease. */
 export const mailCode = aggregate(
   'mail-code',
   ['purpose', 'hash'],
@@ -28,7 +28,7 @@ export const mailCode = aggregate(
     until: instant,
     /** 0 once the code has been used. */
     triesLeft: z.number().int().min(0),
-    /** The times at which codes were sent during the day leading up to the latest code. */
+    /** When each code was sent, for the day leading up to the latest code. */
     sentAt: z.array(instant),
   }),
   {

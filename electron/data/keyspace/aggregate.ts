@@ -23,14 +23,15 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
   /** The decoded parts of `key`, or undefined if the key is not of this kind. */
   parts(key: string): string[] | undefined
   /**
-   * The text to store. Uses the oldest version that can hold the value, so that older tills can still change it, but
-   * never a version below the value's own `v`. A value that does not fit its schema is a bug, and throws.
+   * Returns the text to store. It uses the oldest version that can hold the value, so that older tills can still change
+   * it. The version is never lower than the value's own `v`. Throws if the value does not match its schema, which
+   * indicates a bug.
    */
   encode(value: z.input<S>): string
   decode(text: string): Decoded<z.output<S>>
   /**
    * Whether `text` begins and ends like a value written by this build. This check is enough for values that are not
-   * displayed. Orders are long, and parsing every order on every till would cost more than all other processing of them.
+   * displayed. Orders are long, so parsing each one on every till would cost more than the rest of their processing.
    */
   isWhole(text: string): boolean
   /** @throws Refusal `UNREADABLE` if the value does not match the schema. */
@@ -42,11 +43,11 @@ export interface Aggregate<S extends z.ZodType = z.ZodType, P extends readonly s
 type Json = Record<string, unknown>
 
 export interface Format<Value> {
-  /** The release that introduced this kind, if 0.9.0 or later. Each value stores it, so that older tills leave it alone. */
+  /** The release that introduced this kind, if 0.9.0 or later. Stored in each value, so older tills leave the key alone. */
   since?: string
   /**
-   * The highest `v` that this release supports (default 1), which is the format version that introduced the kind's
-   * current shape. A value with a higher `v` is read if it matches the schema, but never overwritten.
+   * The highest `v` that this release supports (default 1). It is the format version that introduced the kind's current
+   * shape. A value with a higher `v` is read if it matches the schema, but is never overwritten.
    */
   version?: number
   /** Upgrades a value from version `from` to the next version. A read calls it once for each intermediate version. */

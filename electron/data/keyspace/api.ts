@@ -17,7 +17,10 @@ export const apiCall = aggregate(
   ['keyId', 'hash'],
   z.looseObject({
     callId: id,
-    /** Tells a retry from another call with the same id. It needs the API key's secret, so it reveals nothing about the body. */
+    /**
+     * Distinguishes a retry from another call with the same id. Computing it requires the API key's secret, so it reveals
+     * nothing about the body.
+     */
     fingerprint: z.string(),
     /** The till that is handling the call, and when it started. */
     terminalId: id,

@@ -5,8 +5,8 @@ import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 
 /**
- * An order for which the kiosk has started taking payment or printing. It is written before the card terminal is called
- * and removed once the tickets are printed, so the customer's order survives a crash.
+ * An order for which the kiosk has started taking payment or printing. The key is written before the card terminal is
+ * called and removed once the tickets are printed, so that the order survives a crash.
  */
 export const pickup = aggregate(
   'pickup',

@@ -2,7 +2,7 @@ import { hash as hashOf } from 'node:crypto'
 import type { Sequences } from './inventory'
 import type { AuditRecord } from './terminals'
 
-/** The previous hash of a terminal's first record. */
+/** The value of `previousHash` in a terminal's first record. */
 export const chainStart = ''
 
 /** Zero-pads an audit number so that it sorts correctly as text. */

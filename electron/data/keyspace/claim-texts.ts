@@ -5,7 +5,7 @@ type ClaimOwner = OwnedClaim extends infer C ? Omit<C, 'ticketType' | 'priceType
 
 /**
  * Encodes one owner's claims and caches the texts, which differ only in ticket type and price type.
- * @param owner the fields common to all its claims
+ * @param owner the fields that all these claims have in common
  */
 export function claimTextsOf(owner: ClaimOwner): (kind: { ticketType: string; priceType: string }) => string {
   const written = new Map<string, string>()

@@ -53,7 +53,7 @@ function setting<S extends z.ZodType>(
   return { ...kind, key: () => kind.key(name) }
 }
 
-/** Settings, each under `config:<name>`, where TickETCD kept its static lists. Each has its own schema. */
+/** The settings. Each has its own schema and is stored under `config:<name>`, where TickETCD kept its static lists. */
 export const config = {
   eventTypes: setting('event-types', z.looseObject({ names }), {
     secrets: [],
@@ -70,20 +70,20 @@ export const config = {
     z.looseObject({ types: z.array(z.looseObject({ type: id, name: z.string() })) }),
     { secrets: [], training: 'all', comesBack: 'alone' },
   ),
-  /** In the order of the counter's keys. Includes every price type used by an event that has not ended. */
+  /** Ordered like the keys at the counter. Includes every price type used by an event that has not ended. */
   priceTypes: setting(
     'price-types',
     z.looseObject({ types: z.array(priceKind.extend({ name: z.string() })) }),
     { secrets: [], training: 'all', comesBack: 'alone' },
   ),
-  /** In the order of the counter's keys. */
+  /** Ordered like the keys at the counter. */
   articles: setting('articles', z.looseObject({ articles: z.array(article.loose()) }), {
     secrets: [],
     training: 'all',
     comesBack: 'alone',
     since: '0.9.0',
   }),
-  /** The highest `v` that may be written. Absent, meaning 1, until an admin raises the format version. */
+  /** The highest `v` that tills are allowed to write. Absent until an admin raises the format version; the default is 1. */
   level: setting('level', z.looseObject({ level: z.number().int().min(1) }), {
     secrets: [],
     training: 'none',
@@ -108,9 +108,9 @@ export const config = {
     'selling',
     z.looseObject({
       holdTtlMs: z.number().int().min(30_000).max(86_400_000),
-      /** How long a basket may be parked for a customer who is coming back. */
+      /** How long a basket can stay parked for a customer who is coming back. */
       asideTtlMs: z.number().int().min(60_000).max(86_400_000).optional(),
-      /** How many times a basket may be extended or parked. */
+      /** How many times a basket can be extended or parked. */
       maxExtensions: z.number().int().min(0).max(100).optional(),
       /** The tax included in every price and in the fee. */
       tax: tax.optional(),
@@ -119,9 +119,9 @@ export const config = {
       roundsEuro: z.boolean().optional(),
       /** Names of price types whose free tickets need no approval, such as a carer's or a small child's. */
       freeToAll: z.array(z.string().max(40)).max(40).optional(),
-      /** How long after its sale an order may be voided. */
+      /** How long after its sale an order can be voided. */
       voidWithinMs: z.number().int().min(0).max(86_400_000).optional(),
-      /** How long after a payment is taken its method may be corrected. */
+      /** How long the payment method can be corrected after a payment is taken. */
       correctWithinMs: z
         .number()
         .int()
@@ -184,7 +184,7 @@ export const config = {
     z.looseObject({
       /** Events that ended before this time are shelved. */
       before: instant,
-      /** Events that are not shelved, because they have a reservation or something pending for a till. */
+      /** Events that are not shelved, because they have a reservation or a till still has work to do on them. */
       except: z.array(id),
       /** The only users that a replica needed as of this revision. */
       users: z.looseObject({ revision: z.number().int().min(0), usernames: z.array(z.string()) }),
@@ -198,7 +198,7 @@ export const config = {
     comesBack: 'alone',
     since: '0.11.0',
   }),
-  /** Written on every erasure, which prompts reporting copies and backups to purge the deleted data. */
+  /** Written on every erasure, so that reporting copies and backups purge the deleted data. */
   erased: setting('erased', z.looseObject({ at: instant }), {
     secrets: [],
     training: 'none',
@@ -256,7 +256,7 @@ export const config = {
     comesBack: 'alone',
     since: '0.11.0',
   }),
-  /** The cluster that the outbox's messages were queued in. A different id means that they were restored from a backup. */
+  /** The cluster in which the outbox's messages were queued. If it is not the current one, they came from a backup. */
   outbox: setting('outbox', z.looseObject({ clusterId: z.string(), uncertain: z.number().optional() }), {
     secrets: [],
     training: 'none',
@@ -264,8 +264,8 @@ export const config = {
     since: '0.10.0',
   }),
   /**
-   * Present only in demo data, which is generated from `seed` and `asOf`. The sign-in screen may show the passwords of
-   * `users`. The users are written last, so an empty list means that loading has not finished.
+   * Present only in demo data, which is generated from `seed` and `asOf`. The sign-in screen is allowed to show the
+   * passwords of `users`. The users are written last, so an empty list means that loading has not finished.
    */
   demo: setting(
     'demo',

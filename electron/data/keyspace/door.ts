@@ -19,7 +19,7 @@ export const reentry = aggregate('reentry', ['eventId'], z.looseObject({ isAllow
   comesBack: 'alone',
 })
 
-/** The question that the usher asks every ticket holder with this price. */
+/** The question that the usher asks everyone who has a ticket at this price. */
 export const doorQuestion = aggregate(
   'door-question',
   ['priceType'],

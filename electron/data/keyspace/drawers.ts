@@ -15,8 +15,8 @@ import { formatVersions } from './format-versions'
 const format = { since: '0.9.0' }
 
 /**
- * A tray or the safe. It owns its shift, so every transaction that adds to the shift's report writes this key or its
- * till's `ledger:` key.
+ * A tray or the safe. A drawer owns its shift, so every transaction that adds to the shift's report writes either this
+ * key or the till's `ledger:` key.
  */
 export const drawer = aggregate('drawer', ['number'], shifts.drawer, {
   kept: true,

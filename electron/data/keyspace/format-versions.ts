@@ -22,5 +22,8 @@ export const formatVersions = {
 /** The highest format version that this release supports. */
 export const releaseFormatVersion = Math.max(...Object.values(formatVersions))
 
-/** For a till's record and sequences. Only `v` changes: it follows the venue's format version, which locks out older tills. */
+/**
+ * The format of a till's record and sequences. Only `v` changes: it follows the venue's format version, so that older
+ * tills are locked out.
+ */
 export const risesWithVenue: Format<unknown> = { version: releaseFormatVersion, downgrade: stored => stored }

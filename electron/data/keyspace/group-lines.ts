@@ -9,7 +9,7 @@ type StoredTicketLine = z.infer<typeof ticketLine>
 const kind = ticketLine.omit({ slot: true, placeLabel: true })
 type TicketLineKind = z.infer<typeof kind>
 
-/** The index of the kind, the slot, and the label if it differs from the previous row's. */
+/** The kind's index, the slot, and the label. The label is omitted if it is the same as in the previous row. */
 type PackedTicketLine = [kind: number, slot: number, placeLabel?: string]
 
 /** A group has thousands of rows, and this custom check is ten times faster than a schema. */

@@ -11,7 +11,7 @@ export const importRun = aggregate(
   'import',
   ['importId'],
   z.looseObject({
-    /** Such as `TCD1`. It takes the place of a till id in the import's orders, sequences and audit trail. */
+    /** An id such as `TCD1`. It is used instead of a till id in the import's orders, sequences and audit trail. */
     importId: id,
     /** Identifies the file regardless of its format. Passwords are not included. */
     fingerprint: z.string(),
@@ -26,9 +26,9 @@ export const importRun = aggregate(
       priceType: id,
       priceName: z.string(),
     }),
-    /** The revisions of all its transactions except the last. A key created at one of them belongs to the import. */
+    /** The revisions of all the import's transactions except the last. Keys created at these revisions belong to the import. */
     revisions: z.array(z.number().int()),
-    /** The command run that last wrote this key. After a lost response, it shows whether the transaction was applied. */
+    /** Which run of the command last wrote this key. After a lost response, this shows whether the transaction was applied. */
     runId: id,
   }),
   {
@@ -65,7 +65,10 @@ export const oldCode = aggregate('old-code', ['code', 'orderId'], z.looseObject(
   since: '0.11.0',
 })
 
-/** Records an agency's allocation for a performance, and outlives it so that the agency's final list is still expected. */
+/**
+ * Records an agency's allocation for a performance. The record outlives the allocation, so that the agency's final list
+ * is still expected.
+ */
 export const agencyList = aggregate(
   'agency-list',
   ['eventId', 'agency'],

@@ -63,11 +63,11 @@ export const claim = aggregate(
       priceType: id,
     }),
     houseBlock.extend({
-      /** The lost sale that the place is blocked for. It owns the block until the sale is recovered or settled. */
+      /** The lost sale that the place is blocked for. The sale owns the block until it is recovered or settled. */
       lostSale: z.looseObject({ terminalId: id, lostId: id }).optional(),
       /**
-       * A move to another plan has blocked this place for a customer, who still has the seat named here. The event owns
-       * such a block, so a transaction that writes it also compares and writes the event.
+       * Set if a move to another plan has blocked this place for a customer, who still has the seat named here. The event
+       * owns such a block, so a transaction that writes the block also compares and writes the event.
        */
       keptInsteadOf: place.omit({ eventId: true }).optional(),
     }),
@@ -116,7 +116,7 @@ function hasDonationOrSeason({
   )
 }
 
-/** The tickets that a terminal is about to sell, on the same lease as their claims. `openUntil` is shown on other tills. */
+/** The tickets that a terminal is about to sell. The basket shares a lease with its claims. Other tills show `openUntil`. */
 export const basket = aggregate(
   'basket',
   ['terminalId', 'basketId'],
@@ -136,11 +136,11 @@ export const basket = aggregate(
     extensions: z.number().int().min(0).optional(),
     /** Set while the basket is parked for a customer who is coming back. No seller works on it until it is recalled. */
     aside: z.looseObject({ customerName: z.string().max(80) }).optional(),
-    /** The merchandise and gift cards that were last parked with the basket. The page that recalls it takes them over. */
+    /** The merchandise and gift cards last parked with the basket. They pass to the page that recalls the basket. */
     goods: z.array(goodsLine).optional(),
     /** The vouchers, buyer and language that were last parked with the basket. */
     entered: entered.loose().optional(),
-    /** The basket that this one was moved from, how, and by whom. The receiving terminal may not have seen the move yet. */
+    /** Which basket this one was moved from, how, and by whom. The receiving terminal might not have seen the move yet. */
     movedFrom: z
       .looseObject({
         terminalId: id,
@@ -168,7 +168,7 @@ export type StoredBasket = ReturnType<typeof basket.read>
 /** Marks an order as abandoned, so that any delayed copy of its commit fails. */
 const tombstone = z.looseObject({ orderId: id, status: z.literal('abandoned'), terminalId: id, at: instant })
 
-/** An order packs a group's lines everywhere, including exchanged and cancelled lines. */
+/** A group's lines are packed wherever they appear in an order, including among the exchanged and cancelled lines. */
 export const storedOrder = settledOrder.extend({
   lines: storedLines,
   exchanges: z
@@ -230,7 +230,7 @@ export const ledger = aggregate(
     asked: z.array(id).optional(),
     /** The shift whose tray is in this terminal. It is cleared when the tray is taken out, from any terminal. */
     shift: shiftMark.optional(),
-    /** The turnover of all its postings, by currency. */
+    /** The turnover of all the terminal's postings, by currency. */
     running: z.record(currency, z.number().int()).optional(),
   }),
   {
@@ -268,10 +268,10 @@ export const gift = aggregate(
     /** 0 until the card is paid for. Cancelling the card deducts the unspent balance. */
     issuedMinor: amountMinor,
     currency,
-    /** The order that sold the card or was refunded to it. Absent if a manager issued it. */
+    /** The order that sold the card or was refunded to it. Absent if a manager issued the card. */
     orderId: id.optional(),
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
-    /** A card imported from another system may expire. */
+    /** A card imported from another system can have an expiry time. */
     until: instant.optional(),
     brought: brought.optional(),
   }),

@@ -131,10 +131,13 @@ export function kindAndParts(key: string): { kind: Aggregate; parts: string[] } 
   return kind && parts && { kind, parts }
 }
 
-/** Whether a value of an unknown kind names its release. That can only be a later release, so the key is legitimate. */
+/**
+ * Whether a value of an unknown kind names the release that introduced it. Such a value can only come from a later
+ * release, so the key is legitimate.
+ */
 export const isOfLaterKind = (text: string): boolean => /^\{"v":\d+,"since":"\d+\.\d+\.\d+"/.test(text)
 
-/** The problem with a stored value, or undefined if its kind can read it. */
+/** The problem with a stored value, or undefined if the value is valid for its kind. */
 export function problemWith(
   key: string,
   text: string,

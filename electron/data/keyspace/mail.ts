@@ -9,7 +9,7 @@ export const mail = aggregate(
   'mail',
   ['about', 'mailId'],
   mailProgress.extend({
-    /** The id of its order, or else the recipient's username. */
+    /** The id of the order that the email is about, or else the recipient's username. */
     about: nameId,
     mailId: z.string().min(1).max(400),
     kind: z.string(),
@@ -18,20 +18,20 @@ export const mail = aggregate(
     username: nameId.optional(),
     /** A manually entered address. It is removed when the message is no longer retained. */
     address: z.string().max(254).optional(),
-    /** The shop that sold its orders. If that shop signed the user up, the email is sent to their unconfirmed address. */
+    /** The shop that sold the orders. If that shop signed the user up, the email goes to the user's unconfirmed address. */
     shop: z.string().optional(),
-    /** A shop entered `address` to correct its customer's. The buyer's own address gets no more emails about the order. */
+    /** Set if a shop entered `address` as a correction. The buyer's own address then gets no more emails about the order. */
     isCorrection: z.boolean().optional(),
     /** The recipient is not greeted by name. */
     isNameless: z.boolean().optional(),
     language: z.string().max(20).optional(),
     /** Initially the till that gets the first chance to send it, and later the till that made the last attempt. */
     terminalId: id.optional(),
-    /** Messages are sent earliest first. Those without this field are sent before all others. */
+    /** Messages are sent in order of this time, earliest first. Those without it are sent before all others. */
     neededBy: instant.optional(),
     /** The message is dropped if it has not been sent by this time. */
     notAfter: instant.optional(),
-    /** When a till next needs to process the message. Absent once it is no longer retained. */
+    /** When a till next needs to process the message. Absent once the message is no longer retained. */
     dueAt: instant.optional(),
   }),
   {
@@ -75,14 +75,14 @@ export const outboxKey = (message: StoredMail): string | undefined =>
 /** `tries` counts consecutive failures, and `at` is the time of the last one. */
 const stop = mailProblem.extend({ at: instant, tryAt: instant, tries: z.number().int() })
 
-/** The mail server state that the tills share. */
+/** The state of the mail server, shared by all tills. */
 export const mailing = z.looseObject({
   /** The tills that have the server's password. */
   passwordAt: z.array(id),
-  /** Problems that stop sending: under `house` if they affect every till, or under a till's id if they affect only that till. */
+  /** Problems that prevent sending, keyed by `house` if they affect every till, or else by the affected till's id. */
   stops: z.record(z.string(), stop),
   /** The last message in the sender's mailbox that a till has processed. */
   read: z.looseObject({ mailbox: z.string(), uid: z.number() }).optional(),
-  /** When the password was removed from `config:mail`. Absent once it is gone from the cluster's history too. */
+  /** When the password was removed from `config:mail`. Absent once the password is also gone from the cluster's history. */
   passwordLeftAt: instant.optional(),
 })

@@ -13,7 +13,10 @@ export const notification = aggregate(
     active: z.boolean(),
     /** The user has not set a limit. In that case `limit` is 0 and `active` is false. */
     hasNoLimit: z.boolean().optional(),
-    /** Reaching the limit should trigger a notification. If unset, it may have been reached long before any till checked. */
+    /**
+     * Whether reaching the limit triggers a notification. If this is unset, the limit might have been reached long before
+     * any till checked.
+     */
     isArmed: z.boolean().optional(),
     /** The user last saw the event as sold out, so they are notified when places become available. */
     waitsForPlaces: z.boolean().optional(),
@@ -26,7 +29,7 @@ export type StoredSubscription = ReturnType<typeof notification.read>
 export const noEvent = '-'
 export const textAtMost = 500
 
-/** A delivered notification. Its id is derived from its cause, and it is created only if absent. */
+/** A delivered notification. Its id is derived from its cause, and the key is created only if it does not exist. */
 export const inbox = aggregate(
   'inbox',
   ['username', 'id'],
@@ -42,8 +45,8 @@ export const inbox = aggregate(
 )
 
 /**
- * Records that all of an event's customers have been notified of a cause, so that no till goes through them again. It
- * also marks a reply that opted out of emails, so that no till processes it twice.
+ * Records that all of an event's customers have been notified about one cause, so that no till goes through them again.
+ * This kind also marks a reply that opted out of emails, so that no till processes the reply twice.
  */
 export const told = aggregate(
   'told',

@@ -11,7 +11,10 @@ const traits = {
   since: '0.11.0',
 } as const
 
-/** Divides a performance's places among the windows for selling on paper. Every till builds its offline pack from this. */
+/**
+ * Divides a performance's places among the box-office windows for selling manual tickets. Every till builds its offline
+ * pack from this.
+ */
 export const pack = aggregate(
   'pack',
   ['eventId'],
@@ -21,14 +24,14 @@ export const pack = aggregate(
     /** The windows of all editions. The first window's manual tickets start at 101, and the second's at 201. */
     series: z.array(id),
     blanks: z.number().int().min(1),
-    /** For each seated area, one base-36 digit per slot, whether taken or not, giving the index of its window. */
+    /** For each seated area, one base-36 digit per slot: the index of the slot's window. Taken slots are included. */
     seats: z.record(z.string(), z.string()),
   }),
   { ...traits, comesBack: 'newest' },
 )
 export type Division = ReturnType<typeof pack.read>
 
-/** A manual ticket that has been entered, with the place that was written on it. It is written in its order's transaction. */
+/** A manual ticket that has been entered, with the place written on it. Stored in the same transaction as its order. */
 export const blank = aggregate(
   'blank',
   ['eventId', 'number'],

@@ -25,8 +25,8 @@ export const user = aggregate(
     /** A promoter has opted out of sales emails. */
     stopsSalesMail: z.boolean().optional(),
     /**
-     * The data that this duplicate contributed when merged into the record `to`: its fields, and its consents with the
-     * answers that they replaced.
+     * What this duplicate contributed when it was merged into the record `to`: its fields, its consents, and the answers
+     * that those consents replaced.
      */
     gave: z
       .looseObject({
@@ -47,7 +47,7 @@ export const user = aggregate(
 )
 export type User = ReturnType<typeof user.read>
 
-/** The promoter whose events a user may see. A record that was merged into another has no access. */
+/** The promoter whose events a user is allowed to see. A record that was merged into another has no access. */
 export const presenterIn = ({ role, state, mergedInto, presenter }: User): string | undefined =>
   role === 'customer' && state === 'active' && mergedInto === undefined ? presenter : undefined
 
@@ -55,7 +55,10 @@ export const presenterIn = ({ role, state, mergedInto, presenter }: User): strin
 export const passwordMark = (passwordHash = ''): string =>
   createHash('sha256').update(passwordHash).digest('base64url')
 
-/** The owner of a lower-case email address. It is created only if absent, so two tills cannot assign it to different people. */
+/**
+ * The owner of an email address (in lower case). The key is created only if it does not exist, so two tills cannot assign
+ * the address to different people.
+ */
 export const email = aggregate('email', ['address'], z.looseObject({ username: nameId }), {
   kept: false,
   person: 'by-own-rule',

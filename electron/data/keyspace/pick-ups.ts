@@ -12,7 +12,7 @@ export const envelope = aggregate(
   z.looseObject({
     orderId: id,
     called: deed.optional(),
-    /** The till that is printing the order. Other tills skip it while that till is running. */
+    /** The till that is printing the order. Other tills skip the order while that till is running. */
     printingAt: id.optional(),
     /** A hash of the tickets' content when they were printed. */
     printed: z.string().optional(),

@@ -1,6 +1,6 @@
 import { allKinds, rangeOf } from './kinds'
 
-/** A field that is secret in one kind is hidden in all, since one value may quote another. */
+/** A field that is secret in one kind is hidden in all kinds, because one value can quote another. */
 const secret = new Set(allKinds.flatMap(({ traits }) => traits.secrets))
 const withSecrets = allKinds.filter(({ traits }) => traits.secrets.length > 0).map(rangeOf)
 

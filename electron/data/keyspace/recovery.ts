@@ -18,7 +18,7 @@ export const era = aggregate(
     clusterId: z.string(),
     /** The restore epoch covers the revisions after this one. */
     from: z.number().int(),
-    /** The earlier restore epochs that led to this one, each with its last revision that survives in the cluster. */
+    /** The restore epochs that led to this one. Each maps to the last of its revisions that survives in the cluster. */
     past: z.record(id, z.number().int()),
     /** The tills that have submitted everything in their journals. */
     handedIn: z.array(id),
@@ -30,7 +30,7 @@ export const era = aggregate(
         replayer: id.optional(),
       })
       .optional(),
-    /** Absent until the restore epoch's first round is over, and in a venue's first restore epoch. */
+    /** Absent until the first recovery round is over. A venue's first restore epoch has no outcome. */
     outcome: recovery.recoveryOutcome.optional(),
   }),
   { ...common, kept: true, person: 'nobody', comesBack: 'never' },
@@ -38,7 +38,10 @@ export const era = aggregate(
 export type RestoreEpoch = ReturnType<typeof era.read>
 export const restoreEpochKey = era.key('house')
 
-/** A change that a till has submitted for recovery, deflated and base64-encoded. The transaction that processes it deletes it. */
+/**
+ * A change that a till has submitted for recovery, deflated and base64-encoded. The key is deleted in the transaction
+ * that processes the change.
+ */
 export const handed = aggregate('handed', ['changeId'], z.looseObject({ packedChange: z.string() }), {
   ...common,
   kept: false,
@@ -52,7 +55,7 @@ export const recovered = aggregate(
   'recovered',
   ['changeId'],
   z.looseObject({
-    /** The audit record's content, for a change recovered without its record. Reports and the audit read this instead. */
+    /** The content of the audit record, if the change was recovered without it. Reports and the audit read this instead. */
     deed: deed.optional(),
   }),
   { ...common, kept: false, person: 'nobody', comesBack: 'alone' },
@@ -66,11 +69,11 @@ export const conflict = aggregate('conflict', ['changeId'], recovery.conflict, {
   comesBack: 'alone',
 })
 
-/** The keys that a replay deletes for an erasure. etcd only reports deletions to the journals for keys that existed. */
+/** The keys that a replay deletes for an erasure. The journals only learn from etcd about deletions of keys that existed. */
 const erased = z.array(z.object({ key: z.string(), was: z.string().optional() })).optional()
 
 /**
- * A transaction without an audit record writes this key, so that other tills can recognise it as the application's.
+ * A transaction without an audit record writes this key, so that other tills can tell that it came from this application.
  * Changes made by other programs are not journalled, and a restore undoes them.
  */
 export const stamp = aggregate('stamp', ['of'], z.looseObject({ erased }), {

@@ -12,7 +12,7 @@ export const signer = aggregate(
   z.looseObject({
     /** Absent while signing is turned off. */
     device: z.string().optional(),
-    /** The till's audit records up to this one need no further signing. */
+    /** The till's audit records up to and including this number need no further signing. */
     lastRecord: last,
     lastCounter: last,
   }),

@@ -15,7 +15,7 @@ import { aggregate } from './aggregate'
 import { risesWithVenue } from './format-versions'
 import { shortOrder, storedOrder } from './inventory'
 
-/** A till that was once enrolled. Its id is never reused. `folder` distinguishes a cloned data folder from the original. */
+/** A till that has been enrolled. Its id is never reused. `folder` distinguishes a cloned data folder from the original. */
 export const terminal = aggregate(
   'terminal',
   ['terminalId'],
@@ -28,10 +28,10 @@ export const terminal = aggregate(
     folder: z.string(),
     /** Distinguishes tills whose computers share a name. Absent for a till that uses its own computer's cluster. */
     folderId: id.optional(),
-    /** For an unattended terminal, the till whose process it runs in. It has no presence key of its own. */
+    /** For an unattended terminal, the till whose process it runs in. An unattended terminal has no presence key of its own. */
     hostedBy: id.optional(),
     /**
-     * Every public key that has been used for its ticket signatures. The door needs nothing else
+     * Every public key that has been used for the till's ticket signatures. The door needs nothing else to verify them
      * (services/codes/tickets/signature.ts).
      */
     ticketKeys: z
@@ -47,9 +47,9 @@ export const terminal = aggregate(
       .optional(),
     /** Default: `manual`. */
     cardDevice: answeredDeviceKind.optional(),
-    /** The card terminal that the till drives. Read both fields with `cardDeviceOf`. */
+    /** The card terminal that the till controls. Use `cardDeviceOf` to read this field and `cardDevice`. */
     cardTerminal: cardTerminalSettings.optional(),
-    /** The roll printer that the till drives itself. */
+    /** The roll printer that the till controls directly. */
     printer: storedPrinter.optional(),
     /** Prints the tickets, and optionally the receipts, instead of `printer`. Releases before 0.11.0 ignore it. */
     systemPrinter: systemPrinterSettings.optional(),
@@ -60,13 +60,14 @@ export const terminal = aggregate(
     /** If absent, the venue's server is turned off on this till. */
     server: serverSettings.loose().optional(),
     /**
-     * The cluster that the till last compared its journal with, or empty if it must compare again. Absent if the venue is
-     * not waiting for this till, because it has never compared or an admin has written it off.
+     * The cluster that the till last compared its journal with, or empty if the till must compare again. Absent if the
+     * venue is not waiting for this till: either the till has never compared its journal, or an admin has written the
+     * till off.
      */
     comparedWith: z.string().optional(),
     /**
-     * The restore epoch (or the cluster, if there is no epoch) in which the till's last numbers were read from printed
-     * documents instead of its journal.
+     * The restore epoch in which the till's last numbers were read from printed documents instead of its journal. If
+     * there is no epoch, this identifies the cluster.
      */
     paperReadIn: z.string().optional(),
     /** The till was written off before its last numbers were read from printed documents. */
@@ -92,7 +93,8 @@ export const terminal = aggregate(
 export type StoredTerminal = ReturnType<typeof terminal.read>
 
 /**
- * A running till, on a lease. Rewritten every few seconds, to publish its `clock` and as a heartbeat for all watches.
+ * A running till. The key is on a lease, and is rewritten every few seconds to publish the till's `clock` and to act as a
+ * heartbeat for all watches.
  */
 export const presence = aggregate(
   'presence',
@@ -100,7 +102,7 @@ export const presence = aggregate(
   z.looseObject({
     terminalId: id,
     folder: z.string(),
-    /** Identifies this run of the till. A till run from a copy of the folder has a different id. Older releases omit it. */
+    /** Identifies this run of the till. A till started from a copy of the folder has a different id. Older releases omit it. */
     life: id.optional(),
     /** This till runs the cluster's nodes, which stop when it exits. */
     runsNodes: z.boolean().optional(),
@@ -142,7 +144,7 @@ export const task = aggregate(
 )
 export type RunningTask = ReturnType<typeof task.read>
 
-/** Asks every running till what it shows at the revision that wrote this key. The key is on a lease. */
+/** Asks every running till what it displays as of the revision at which this key was written. The key is on a lease. */
 export const proof = aggregate('proof', ['proofId'], z.looseObject({ proofId: id }), {
   kept: false,
   person: 'nobody',
@@ -181,14 +183,14 @@ export type StoredShown = ReturnType<typeof shown.read>
 
 /**
  * A sale or step that the cluster has lost but a terminal's journal still records. A lost order is stored under the
- * terminal that made it, and can be recovered. For a lost step, `order` is the order's state after that step.
+ * terminal that created it, and can be recovered. For a lost step, `order` is the order's state after that step.
  */
 export const lost = aggregate(
   'lost',
   ['terminalId', 'lostId'],
   lostSale.extend({
     order: storedOrder.optional(),
-    /** The sale's places are blocked. Their claims refer to this record, and every write to them also writes it. */
+    /** The sale's places are blocked. Their claims refer to this record, and every write to a claim also writes the record. */
     keepsPlaces: z.boolean().optional(),
   }),
   {
@@ -245,8 +247,8 @@ export const audit = aggregate(
 export type AuditRecord = ReturnType<typeof audit.read>
 
 /**
- * Marks an administrative step as done, so that a retry is recognised however late it arrives. It is written together
- * with the step's changes, and only if absent. `n` is the number of its audit record.
+ * Marks an administrative step as done, so that a retry is recognised however late it arrives. The key is written
+ * together with the step's changes, and only if it does not exist. `n` is the number of the step's audit record.
  */
 export const step = aggregate(
   'step',

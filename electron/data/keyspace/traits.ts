@@ -10,7 +10,7 @@ export interface AggregateTraits<Part extends string = string> {
   person: ('username' extends Part ? never : 'nobody') | 'in-key' | 'by-own-rule'
   /** Fields, at any depth, that are never shown, printed or exported. */
   secrets: readonly string[]
-  /** The parts of the key that the value repeats in fields of the same names. The audit compares them. */
+  /** The key parts that also appear in the value, as fields with the same names. The audit checks that they match. */
   repeats: readonly Part[]
   /**
    * Which keys are copied for training. With `of-its-events`, the key begins with an event's id. With `by-own-rule`,
@@ -19,11 +19,12 @@ export interface AggregateTraits<Part extends string = string> {
   training: 'none' | 'all' | 'of-its-events' | 'by-own-rule'
   /**
    * How a change to such a key is recovered from the tills' journals after a restore.
-   * - `alone`: if the key is in the state that the change expected, even if the change's audit record no longer fits its
-   * trail.
-   * - `with-trail`: only together with its audit record, because the accounts are calculated from those records.
+   * - `alone`: it is recovered if the key is in the state that the change expected, even if the change's audit record no
+   * longer fits its trail.
+   * - `with-trail`: it is recovered only together with its audit record, because the accounts are calculated from those
+   * records.
    * - `trail`: the kind is part of an audit trail.
-   * - `newest`: tills write the key automatically, so a different value does not block a change from being recovered.
+   * - `newest`: tills write the key automatically, so a different value does not prevent recovery.
    */
   comesBack: 'never' | 'alone' | 'with-trail' | 'trail' | 'newest'
   /** The keys are attached to a lease, and so expire automatically. */

@@ -5,7 +5,7 @@ import * as place from '#shared/halls/venue'
 import { aggregate, type Format } from './aggregate'
 import { formatVersions } from './format-versions'
 
-/** For a kind whose values older tills handle correctly, unless `needsFormatVersion` returns true. */
+/** The format of a kind whose values older tills handle correctly unless `needsFormatVersion` returns true. */
 const ofOwnHalls = <Value>(needsFormatVersion: (value: Value) => boolean): Format<Value> => ({
   version: formatVersions.ownHalls,
   downgrade: stored => (needsFormatVersion(stored as Value) ? undefined : stored),

@@ -11,14 +11,17 @@ export const wish = aggregate(
   z.looseObject({
     username: nameId,
     eventId: id,
-    /** The lowest is served first. */
+    /** The entry with the lowest number is served first. */
     turn: z.number().int().min(1),
     at: instant,
     ...wished.shape,
     phone: z.string().max(40).optional(),
-    /** The start time for which the customer is waiting in the foyer, so that it lapses if the performance is postponed. */
+    /** The start time that the customer is waiting for in the foyer. The wait lapses if the performance is postponed. */
     hereFor: instant.optional(),
-    /** The reservation made as the offer, or the sale that fulfilled the entry without one. Its state shows the outcome. */
+    /**
+     * The reservation made as the offer or, if there was no offer, the sale that fulfilled the entry. The order's state
+     * shows the outcome.
+     */
     orderId: id.optional(),
     /** The overdue reservations that were to be released for an offer. */
     needed: z.array(id).optional(),

@@ -8,7 +8,7 @@ const remembered = 500
 /** Only records about baskets are parsed, to skip the record that every sale writes. */
 const aboutBasket = `"subject":"${keyspace.basket.prefix()}`
 
-/** If `text` is the audit record of a basket ending, stores who ended it under the basket's key. */
+/** If `text` is the audit record for the end of a basket, stores who ended it in `basketEnds`. */
 export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string): void {
   if (!text.includes(aboutBasket)) return
   const record = keyspace.audit.decode(text)
@@ -19,8 +19,8 @@ export function noteBasketEnd({ basketEnds, staff }: ReplicaState, text: string)
 }
 
 /**
- * Stores who ended the basket that this one was moved from. Snapshots omit audit records, so a till that was
- * disconnected when its basket was taken would otherwise not know.
+ * Stores who ended the basket that this one was moved from. Snapshots omit audit records, so a till that was disconnected
+ * when its basket was taken has no other way to find out.
  */
 export function noteMovedFrom(
   ends: Map<string, BasketEndDetail>,
@@ -31,7 +31,7 @@ export function noteMovedFrom(
   note(ends, keyspace.basket.key(movedFrom.terminalId, movedFrom.basketId), { how, byName, terminalId })
 }
 
-/** Copies the basket ends from an earlier snapshot of the same cluster, because an ended basket stays ended. */
+/** Copies the records of ended baskets from an earlier snapshot of the same cluster, since those baskets stay ended. */
 export function keepBasketEnds(
   ends: Map<string, BasketEndDetail>,
   earlier: ReadonlyMap<string, BasketEndDetail>,

@@ -16,7 +16,7 @@ export function takenIn(state: ReplicaState): StoredShown['taken'] {
   for (const [eventId, inventory] of state.inventories)
     for (const [areaId, { claims }] of inventory.unloaded ? [] : inventory.areas) {
       const { held, reserved, sold } = claims.counts
-      // An integrity check counts claims, and a place that is returning to its block has none.
+      // An integrity check counts claims, and a place that is returning to its block has no claim.
       const blocked =
         claims.counts.blocked -
         returning.filter(one => one.eventId === eventId && one.areaId === areaId).length

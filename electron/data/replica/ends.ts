@@ -4,7 +4,7 @@ import type { ReplicaState } from './state'
 
 type Ends = Pick<ReplicaState, 'timedBlocks' | 'reservations'>
 
-/** Tracks when a claim expires, by recording a block's release time or noting that the claim's order may be a reservation. */
+/** Tracks when a claim expires. Records a block's release time, or notes that the claim's order might be a reservation. */
 export function noteClaim(state: Ends, kv: KeyValue, claim: Claim | undefined): void {
   if (claim?.state === 'block' && claim.releaseAt)
     state.timedBlocks.set(kv.key, { releaseAt: claim.releaseAt, modRevision: kv.modRevision })

@@ -8,7 +8,7 @@ export type FeedItem<S, C> =
   | { kind: 'snapshot'; epoch: string; revision: number; value: S }
   | { kind: 'change'; revision: number; value: C }
 
-/** How many changes a feed keeps, so that a briefly disconnected page gets only the ones it missed. */
+/** How many changes a feed keeps, so that a page can catch up on just those that it missed while briefly disconnected. */
 const remembered = 1_000
 
 /** A reader this far behind gets one snapshot instead of everything it missed. */
@@ -22,8 +22,8 @@ interface FeedSubscriber<C> {
 }
 
 /**
- * Sends screens the current state, then every change, each with its revision. The feed's owner supplies `now` and the
- * changes; revisions passed to `publish` never decrease.
+ * Sends the current state to the screens, followed by every change and its revision. The feed's owner supplies `now` and
+ * the changes. Revisions passed to `publish` never decrease.
  */
 export class Feed<S, C> {
   readonly #readers = new Set<FeedSubscriber<C>>()
@@ -46,7 +46,7 @@ export class Feed<S, C> {
 
   publish(revision: number, value: C): void {
     this.#past.push({ revision, value })
-    // Trim only at revision boundaries, because a resuming reader has all of the revision that it names.
+    // Trim only at revision boundaries, because a resuming reader has every change in the revision that it resumes from.
     while (this.#past.length > remembered) this.#knownSince = this.#past.shift()?.revision ?? this.#knownSince
     for (const reader of this.#readers) {
       if (reader.queue.length >= queueLimit) reader.startOver = true

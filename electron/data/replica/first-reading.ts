@@ -13,8 +13,8 @@ export const keptKinds = [...new Set(allKinds.filter(({ traits }) => traits.kept
 
 /**
  * Marks the shelved events as unloaded, once a snapshot has read `readFirst`.
- * @param staysLoaded whether an event is loaded even if it is shelved
- * @returns the remaining parts for the snapshot to read
+ * @param staysLoaded whether to load an event even if it is shelved
+ * @returns the parts that the snapshot still has to read
  */
 export function readNext(
   state: ReplicaState,

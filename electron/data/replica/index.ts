@@ -64,14 +64,14 @@ export interface Replica {
   isOpening(): boolean
   /** The live inventory of a loaded event, or undefined if there is no such event. */
   inventory(eventId: string): Feed<Inventory, InventoryChange> | undefined
-  /** `why`: the matching words of each event, if the list does not show them. */
+  /** `why` holds the words that matched in each event, if the list does not show them. */
   search(query: EventQuery): { eventIds: string[]; why: Record<string, string> }
   /** Called after every batch of changes and every new snapshot. @returns a function that removes the listener. */
   onChange(listener: (touched: Touched, revision: number) => void): () => void
   /**
-   * Resolves once the replica has reached `revision`.
-   * @throws ClusterFailure `unavailable` if that takes more than a few seconds, because a till waits here before retrying
-   * a sale and cannot sell anything else until then
+   * Resolves once the replica has reached `revision`. A till waits here before retrying a sale, and cannot sell anything
+   * else in the meantime.
+   * @throws ClusterFailure `unavailable` if the wait takes more than a few seconds
    */
   reached(revision: number): Promise<void>
   readonly watching: MirrorState

@@ -6,7 +6,7 @@ import { keptOf, type ReplicaState } from './state'
 
 const { order, gift, voucher, conflict } = keyspace
 
-/** The locks that apply until an admin resolves a change lost in a restore, by key or by a kind's prefix. */
+/** The locks that apply until an admin resolves a change lost in a restore, keyed by etcd key or by a kind's prefix. */
 export function locksIn(state: ReplicaState): Map<string, Lock> {
   const keys = [
     ...[...keptOf(state, conflict).values()].flatMap(({ settled, locks }) => (settled ? [] : locks)),

@@ -7,7 +7,7 @@ import { isShown, locksIn } from './locks'
 import { keptOf, type ReplicaState } from './state'
 import { settingOf } from './venue-settings'
 
-/** Undefined below format version 5, where tills keep no journal of changes. */
+/** Undefined below format version 5, because tills then keep no change journal. */
 export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined =>
   keptOf(state, keyspace.era).get(restoreEpochKey)
 
@@ -24,8 +24,8 @@ export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): Los
 }
 
 /**
- * The unsettled lost sales, and the terminals that may have more. Those are the terminals that last compared their
- * journals with another cluster, or did so before this cluster lost data.
+ * The unsettled lost sales, and the terminals that might have more. A terminal is included if it last compared its
+ * journal with another cluster, or with this cluster before it lost data.
  */
 export function missingSalesIn({ state, epoch }: { state: ReplicaState; epoch: string }): MissingSales {
   const lost = lostSalesIn(state)

@@ -29,8 +29,8 @@ export const hasFreePlace = (inventory: EventInventory, type: TicketType): boole
       )
 
 /**
- * An event's "from" price, excluding the fee. It considers only ticket types with an available place: those on sale or,
- * failing that, those not yet on sale.
+ * An event's "from" price, excluding the fee. Only ticket types with an available place count. If none of these is on
+ * sale, those that go on sale later are used.
  */
 export function priceFromMinor(state: ReplicaState, eventId: string, nowMs: number): number | undefined {
   const inventory = state.inventories.get(eventId)

@@ -14,7 +14,10 @@ interface OpeningOptions {
   onRead(eventId: string, changes: Iterable<KeyValueChange>): void
 }
 
-/** Loads a shelved event when it is requested or unshelved, or its places change. It stays loaded until the till exits. */
+/**
+ * Loads a shelved event when it is requested or unshelved, or when its places change. The event stays loaded until the
+ * till exits.
+ */
 export function createOpening({ connection, state, now, onRead }: OpeningOptions) {
   const opened = new Set<string>()
   /** The events being read, with the changes that the watch has delivered during the read. */
@@ -64,13 +67,13 @@ export function createOpening({ connection, state, now, onRead }: OpeningOptions
   }
 
   return {
-    /** Whether a new snapshot must load the event, because it may be in use. */
+    /** Whether the event might be in use, in which case a new snapshot must load it. */
     isInUse: (eventId: string) =>
       opened.has(eventId) || (state().inventories.has(eventId) && !isUnloaded(eventId)),
     open,
     /** Whether an event is waiting to be loaded. */
     isBusy: () => [...opened].some(isUnloaded),
-    /** @returns whether the change affects a place in an unloaded event. If so, it is applied when that event is loaded. */
+    /** @returns whether the change affects a place in an unloaded event. Such a change is applied when the event is loaded. */
     holdsBack(change: KeyValueChange): boolean {
       const eventId = eventOfPlace(change.key)
       if (eventId === undefined || !isUnloaded(eventId)) return false

@@ -9,7 +9,7 @@ const code = { free: 46, h: 104, r: 114, s: 115, b: 98 } as const
  */
 export interface PackedClaims {
   bytes: Uint8Array
-  /** Slots in use; `bytes` may be longer. */
+  /** The number of slots in use. `bytes` can be longer. */
   length: number
   holders: Map<number, string>
   blocks: Map<number, BlockWhy>

@@ -44,13 +44,19 @@ export function typesSelling(state: ReplicaState, place: Place): TicketType[] {
   return types.filter(type => isSoldBy(type, found)).sort((a, b) => a.rank - b.rank)
 }
 
-/** A place that must be unclaimed: a requested place, or a rival whose claim would rule out the requested place in `ends`. */
+/**
+ * A place that must be unclaimed. It is either a requested place or a rival of one; for a rival, `ends` identifies the
+ * requested place.
+ */
 export type RequiredPlace = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
   placeLabel: string
   ends?: EndedPlace
 }
 
-/** The rivals of a place, which occupy the same space. A transaction that claims the place must check that they are unclaimed. */
+/**
+ * The rivals of a place: other places that occupy the same space. A transaction that claims the place must check that its
+ * rivals are unclaimed.
+ */
 export function rivalsOf(state: ReplicaState, place: Omit<RequiredPlace, 'ends'>): RequiredPlace[] {
   const { eventId, areaId, slot, placeLabel } = place
   const inventory = state.inventories.get(eventId)

@@ -67,7 +67,7 @@ export function apply(state: ReplicaState, change: KeyValueChange, touched: Touc
   projection?.put(state, parts, decoded.ok ? decoded.value : undefined, change.kv, touched)
 }
 
-/** A projection that stores a record in a map while it is readable, and removes it otherwise. */
+/** A projection that keeps a record in a map, and removes the record if it becomes unreadable. */
 function record<T>(
   into: (state: ReplicaState, parts: string[], key: string) => { map: Map<string, T>; at: string },
   keep: (value: never, kv: KeyValue) => T,
@@ -101,7 +101,7 @@ const touchHalls = (_state: ReplicaState, _parts: string[], touched: Touched) =>
   touched.halls = true
 }
 
-/** The projection for a `kept` kind that has none of its own. Read the values with `keptOf`. */
+/** The default projection for a `kept` kind. Read the values with `keptOf`. */
 const asStored = record(
   ({ kept }, _, key) => {
     const name = key.slice(0, key.indexOf(':'))

@@ -26,7 +26,7 @@ beforeAll(async () => {
   cluster = await workerCluster()
 })
 
-/** Everything that the screens could show of a state, in a comparable form. */
+/** Everything in a state that the screens could show, in a comparable form. */
 function shown(state: ReplicaState) {
   return {
     venues: [...state.inventories.keys()]
@@ -39,7 +39,7 @@ function shown(state: ReplicaState) {
   }
 }
 
-/** The state that a fresh read at `revision` gives. */
+/** The state produced by a fresh read at `revision`. */
 async function freshState(connection: Connection, revision: number): Promise<ReplicaState> {
   const state = emptyState()
   for (const prefix of keptKinds)

@@ -46,7 +46,7 @@ export function createEventSearch() {
       index.add({ id: eventId, name, presenter, type, location, description })
     },
     clear: () => index.removeAll(),
-    /** The words that match `text`, by event, for those of `eventIds` that did not match by name. */
+    /** For each of `eventIds` that did not match by name, the words that match `text`. */
     why(state: ReplicaState, text: string, eventIds: readonly string[]): Record<string, string> {
       const wanted = new Set(eventIds)
       const hits = text.trim() === '' ? [] : search(text).filter(({ id }) => wanted.has(id))
@@ -64,8 +64,8 @@ export function createEventSearch() {
       )
     },
     /**
-     * Returns ids, best match first, with events of the same name sorted by start time. Without text, all are sorted by
-     * start time. `left` returns the number of tickets left for an event.
+     * Returns event ids, best match first. Events with the same name are sorted by start time, as are all events if the
+     * query has no text. `left` returns the number of tickets left for an event.
      */
     find(state: ReplicaState, query: EventQuery, left: (eventId: string) => number, nowMs: number): string[] {
       const starts = (eventId: string) => state.inventories.get(eventId)?.event?.value.start ?? ''
@@ -73,7 +73,7 @@ export function createEventSearch() {
       const byWords = (text: string) => {
         if (!text.trim())
           return byStart([...state.inventories].flatMap(([id, { unloaded }]) => (unloaded ? [] : id)))
-        // Group by name, because the index scores the dates of a run differently once some have been edited.
+        // Group by name, because the index scores a production's dates differently once some of them have been edited.
         const runs = new Map<string | undefined, string[]>()
         for (const { id } of search(text)) {
           const name = state.inventories.get(id)?.event?.value.name

@@ -17,7 +17,7 @@ export function planOf(state: ReplicaState, event: Pick<Event, 'plan'>): PlanVer
 
 const planStages = new WeakMap<PlanVersion, Stage[]>()
 
-/** The stages that an event's sections may refer to: those of its plan, or else those of its venue. */
+/** The stages that an event's sections can refer to. They come from its plan, or else from its venue. */
 export function stagesOf(state: ReplicaState, event: Pick<Event, 'plan' | 'venueId'>): readonly Stage[] {
   const plan = planOf(state, event)
   if (!plan) return state.venues.get(event.venueId)?.value.stages ?? []

@@ -58,30 +58,30 @@ export interface ReplicaState {
   revision: number
   inventories: Map<string, EventInventory>
   venues: Map<string, Versioned<Venue>>
-  /** By key. */
+  /** Indexed by etcd key. */
   sections: Map<string, Versioned<Section>>
   halls: Map<string, Versioned<Hall>>
   /** The versions of all layouts, by key. */
   plans: Map<string, Versioned<PlanVersion>>
   /** Staff, without their hashes. Customers are looked up one at a time. */
   staff: Map<string, UserSummary>
-  /** Customers that a 0.10.0 till has merged or split, and whose details have not been moved yet. */
+  /** Customers whose details have not been moved yet after a merge or split on a 0.10.0 till. */
   unfinishedMerges: Set<string>
   /** The few customers who are promoters, by username. */
   organisers: Map<string, UserSummary & { presenter: string }>
   /** The `passwordMark` of each member of staff, and of each promoter. */
   passwords: Map<string, string>
-  /** The `passwordMark` of each PIN that is set, by its owner. */
+  /** The `passwordMark` of each PIN that is set, keyed by its owner. */
   pins: Map<string, string>
-  /** By key. */
+  /** Indexed by etcd key. */
   baskets: Map<string, Versioned<StoredBasket>>
-  /** Who moved or released each basket since this terminal started watching, by the basket's key. */
+  /** Who moved or released each basket since this terminal started watching. Indexed by the basket's key. */
   basketEnds: Map<string, BasketEndDetail>
-  /** Blocks that are released automatically, by the claim's key. */
+  /** Blocks that are released automatically, indexed by the claim's key. */
   timedBlocks: Map<string, TimedBlock>
-  /** The blocks that baskets and orders have taken their places from, by the claim's key. */
+  /** The blocks that baskets and orders have taken their places from, indexed by the claim's key. */
   lent: Map<string, Versioned<LentBlock>>
-  /** The lent places whose claim has been deleted. They are shown as blocked even before their block is written back. */
+  /** Places that were taken from a block and no longer have a claim. They show as blocked before the block is restored. */
   returning: Map<string, Place>
   /**
    * Orders with reserved places, by key. The value is undefined if only the order's claims are known, or if the order
@@ -97,9 +97,9 @@ export interface ReplicaState {
   >
   /** The stored record of every terminal that was ever enrolled, by id. */
   terminals: Map<string, StoredTerminal>
-  /** By key. */
+  /** Indexed by etcd key. */
   drawers: Map<string, Drawer>
-  /** Sales that a restored cluster has lost, by key. */
+  /** Sales that a restored cluster has lost, indexed by etcd key. */
   lostSales: Map<string, StoredLostSale>
   /** Orders that the kiosks are selling or printing, or have passed to the counter, by order id. */
   pickups: Map<string, KioskCollection>
@@ -108,7 +108,7 @@ export interface ReplicaState {
   unreadable: Map<string, UnreadableValue>
 }
 
-/** All values of a `kept` kind that has no field of its own in the state, by key. */
+/** All values of a `kept` kind that has no field of its own in the state, indexed by etcd key. */
 export const keptOf = <Value>(
   state: Pick<ReplicaState, 'kept'>,
   kind: { name: string; read(kv: never): Value },
@@ -162,9 +162,9 @@ export interface Touched {
   baskets: Set<string>
   /** Keys of orders. */
   orders: Set<string>
-  /** Usernames whose records changed. */
+  /** The users whose records changed, as usernames. */
   users: Set<string>
-  /** Usernames whose notifications changed. */
+  /** The users whose notifications changed, as usernames. */
   inboxes: Set<string>
   /** The orders and users whose emails changed. */
   mail: Set<string>
@@ -175,12 +175,12 @@ export interface Touched {
   integrityChecks: Map<string, string>
   /** Queries for this till's log, with the lease to attach each answer to. */
   logQuestions: { question: LogQuestion; leaseId: string }[]
-  /** Whether the data that a page gets before sign-in changed: people, venue, settings, terminals. */
+  /** Whether anything that a page gets before sign-in has changed: people, venue, settings or terminals. */
   welcome: boolean
   /** Whether a hall, or a version of one of its layouts, changed. */
   halls: boolean
   drawers: boolean
-  /** Whether the data lost or recovered in a restore changed. */
+  /** Whether there was a change to the data that a restore lost or recovered. */
   lostSales: boolean
   unreadable: boolean
 }
@@ -210,5 +210,5 @@ export function nothingTouched(): Touched {
   }
 }
 
-/** The audit record's `detail` for a moved or released basket. `terminalId` is the till that now has it or released it. */
+/** The audit record's `detail` for a moved or released basket. `terminalId` is the till that took or released it. */
 export type BasketEndDetail = z.infer<typeof basketEnded> & { byName: string }

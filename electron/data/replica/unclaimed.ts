@@ -5,7 +5,7 @@ import { areaOf, forgetAreaWhenEmpty } from './inventories'
 import { setSlot, stateOf } from './packed-claims'
 import type { ReplicaState, Versioned } from './state'
 
-/** Shows a place with no claim under `key` as available, unless it was taken from a block. */
+/** Shows a place as available when `key` holds no claim, unless the place was taken from a block. */
 export function showUnclaimed(state: ReplicaState, key: string, place: Place): void {
   const { eventId, areaId, slot } = place
   const block = state.lent.get(key)?.value

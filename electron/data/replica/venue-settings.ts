@@ -36,7 +36,7 @@ export const holdRulesOf = (state: ReplicaSettings): HoldRules =>
 export const audienceRulesOf = (state: ReplicaSettings): KioskRules =>
   settingOf(state, 'audience') ?? usualAudienceRules
 
-/** The currency of new events and shifts. It comes from the settings, falling back to that of an existing event. */
+/** The currency of new events and shifts. If the settings have none, the currency of an existing event is used. */
 export function venueCurrency(state: Pick<ReplicaState, 'settings' | 'inventories'>): string {
   const set = settingOf(state, 'venue')?.currency
   if (set) return set

@@ -21,7 +21,7 @@ function accessSeats(section: Section): Seat[] {
   return seats
 }
 
-/** Whether the `left` remaining places of an event are all wheelchair places and companion seats. */
+/** Whether an event's remaining places, of which there are `left`, are all wheelchair places or companion seats. */
 function isOnlyAccessLeft({ areas, ticketTypes }: EventInventory, left: number): boolean {
   let all = 0
   for (const { section } of areas.values()) all += section ? accessSeats(section).length : 0
@@ -50,7 +50,7 @@ export function summarise(inventory: EventInventory | undefined, nowMs: number):
   return listedEvent(inventory, nowMs) && eventRow(inventory)
 }
 
-/** The row of any event that is loaded, listed or not; undefined if the event is unreadable. */
+/** The row of any loaded event, whether or not it is listed. Undefined if the event is unreadable. */
 export function eventRow(inventory: EventInventory | undefined): EventSummary | undefined {
   const event = inventory?.event?.value
   if (!inventory || !event) return undefined

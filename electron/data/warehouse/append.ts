@@ -48,7 +48,10 @@ const int64s = (factor: number) => (values: readonly unknown[]) => {
   return data
 }
 
-/** A string takes four words: its length, then either up to twelve inline bytes, or a prefix and a pointer to DuckDB's copy. */
+/**
+ * A string takes four words. The first is its length. The rest hold either up to twelve inline bytes, or a prefix and a
+ * pointer to DuckDB's copy.
+ */
 const textWords = 4
 const inlineBytes = 12
 
@@ -121,7 +124,7 @@ function fill(vector: Vector, { kind, isOptional }: WarehouseColumn, values: rea
   if (isOptional) markMissing(values, vector)
 }
 
-/** A value that an earlier build did not write becomes zero unless it is optional, so that one order cannot break all reports. */
+/** A required value that an earlier build did not write becomes zero, so that one order cannot break all reports. */
 export async function append(
   writer: DuckDBConnection,
   table: Pick<WarehouseTable, 'name' | 'columns'>,

@@ -142,7 +142,7 @@ it('leaves no draft behind when a purge fails, and waits an hour before retrying
   const file = await openStoreFile(join(folder, 'warehouse.duckdb'))
   onTestFinished(file.close)
   await file.askForPurge()
-  // Without its marker table, the copy fails after the draft has been written.
+  // Without the marker table, copying fails after the draft has been written.
   await file.writer.run('DROP TABLE to_purge')
   await expect(file.purge(0)).rejects.toThrow('to_purge')
   expect(await readdir(folder)).toEqual(['warehouse.duckdb'])

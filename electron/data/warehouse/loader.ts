@@ -8,7 +8,7 @@ import type { AnyTable } from './schema/tables'
 import type { Replacement, Store, WarehousePosition } from './store'
 import { withBlocks } from './with-blocks'
 
-/** `rebuilding` means that the whole warehouse is being reloaded, with `done` of about `total` records so far. */
+/** `rebuilding` means that the whole warehouse is being reloaded. So far, `done` of about `total` records are loaded. */
 export type LoaderState =
   | { phase: 'rebuilding'; done: number; total: number }
   | { phase: 'live'; revision: number }
@@ -31,18 +31,18 @@ export interface Loader {
   close(): Promise<void>
 }
 
-/** Changes are batched, because a write's overhead equals that of a hundred orders, and users need no fresher figures. */
+/** Changes are batched, because a write's overhead costs as much as a hundred orders. This delay is fine for reports. */
 const betweenWritesMs = 500
 /** How often the position is saved while the venue is idle, so that a restart has little to catch up on. */
 const quietPositionMs = 10_000
-/** There are many of these keys, and few produce rows. A rebuild reads them last, and only those that might produce any. */
+/** These kinds have many keys, few of which produce rows. A rebuild reads them last, and skips those that cannot produce any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
 
 const erasedKey = keyspace.config.erased.key()
 
 /** The latest state of one key. */
 interface Latest {
-  /** For a deleted key, this is undefined unless its rows outlive it, in which case it is the last value. */
+  /** For a deleted key, this is the last value if the key's rows outlive it, and undefined otherwise. */
   value: string | undefined
   isGone?: boolean
   /** The store has no earlier rows for this key. */
@@ -50,8 +50,8 @@ interface Latest {
 }
 
 /**
- * Keeps `store` in sync with the cluster. Starting from the store's position, changes are written in revision order, in
- * the same transaction as their revision, so that a crash neither loses a change nor counts it twice.
+ * Keeps `store` in sync with the cluster. Changes are written in revision order, starting from the store's position. The
+ * revision is saved in the same transaction, so that a crash neither loses a change nor counts it twice.
  */
 export async function startLoader(options: LoaderOptions): Promise<Loader> {
   const { connection, store, momentOf, log, onState } = options
@@ -139,8 +139,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
       })
       return {
         take(kvs) {
-          // A pipeline: compute this page while the previous one is written, and read the next while this one is
-          // written.
+          // The work is pipelined: while one page is being written, the next is read and computed.
           const replacements = replacementsOf(
             kvs.map(({ key, value }) => [key, { value, isFirst: true }]),
             momentOf,
@@ -213,7 +212,10 @@ async function countOf(connection: Connection): Promise<number> {
   return count
 }
 
-/** Includes the audit trail, which records when managers issued gift cards, if the venue has any or undid an import of some. */
+/**
+ * Adds the audit trail if the venue has gift cards or has undone an import of them. The trail records when managers
+ * issued the cards.
+ */
 async function withGifts(connection: Connection, revision: number): Promise<string[]> {
   for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
     const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })

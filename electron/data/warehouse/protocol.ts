@@ -16,24 +16,24 @@ export interface WarehousePlan {
 /** A finished day, to be written as a workbook. */
 export interface SummaryPlan {
   folder: string
-  /** `2026-12-16` */
+  /** A date such as `2026-12-16`. */
   day: string
   /** The venue's IANA time zone. */
   timeZone: string
-  /** The terminal that writes it. */
+  /** The terminal that writes the summary. */
   by: string
   language: Language
 }
 
 /** The requests that the warehouse's process answers. */
 export interface WarehouseCalls {
-  /** Answers each question, all at one revision. */
+  /** Answers all the questions as of the same revision. */
   read(questions: readonly ReportQuestion[]): Promise<ReportPage[]>
   /** Discards the copy and rebuilds it. */
   rebuild(): Promise<void>
   /** Runs one SELECT. */
   query(sql: string): Promise<QueryAnswer>
-  /** Writes a summary. @returns the problem with its folder, if it could not be written */
+  /** Writes a summary. @returns the problem with the folder, if the summary could not be written */
   writeSummary(plan: SummaryPlan): Promise<SummaryProblem | undefined>
 }
 

@@ -46,7 +46,7 @@ export async function readNow(
   return page
 }
 
-/** Reduces a temporary copy from `all` orders to those in `kept`. */
+/** Removes every order in `all` from a temporary copy, except for those in `kept`. */
 export function keepOnly(
   { store, momentOf }: WarehouseSnapshot,
   all: readonly Order[],

@@ -9,14 +9,14 @@ const mark = 'to_purge'
 /** The retry delay after a failed purge. It is long because a purge blocks reports and needs space for a second file. */
 const afterFailureMs = 3_600_000
 
-/** Deleted rows remain in the DuckDB file until their space is reused, so only a fresh copy is sure not to contain them. */
+/** Deleted rows remain in the DuckDB file until their space is reused, so only a fresh copy is guaranteed to be clean. */
 export interface StoreFile {
   readonly writer: DuckDBConnection
   /** Runs `work` on a separate connection, at a time when the file is not being replaced. */
   beside<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
   /** Records the purge request in the file, so that it survives a crash. */
   askForPurge(): Promise<void>
-  /** Replaces the file with a copy of its rows, if a purge was requested and none has failed in the last hour. */
+  /** Replaces the file with a copy of its rows, if a purge was requested and no purge has failed in the last hour. */
   purge(nowMs: number): Promise<void>
   close(): void
 }
@@ -79,7 +79,7 @@ export async function openStoreFile(file: string): Promise<StoreFile> {
 async function open(file: string) {
   const database = await DuckDBInstance.create(file, settings)
   const writer = await database.connect()
-  // Queries may read this copy only, and no other file on this computer. The setting cannot be reversed.
+  // Stop queries from reading any file other than this copy. The setting cannot be reversed.
   await writer.run('SET enable_external_access = false')
   return { database, writer }
 }

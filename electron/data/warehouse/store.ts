@@ -19,7 +19,7 @@ export interface WarehousePosition {
 /** Rows that replace all existing rows with the same key. */
 export interface Replacement {
   table: AnyTable
-  /** The keys whose rows are deleted. Keys that cannot have rows yet may be omitted. */
+  /** The keys whose rows are deleted. There is no need to list keys that cannot have rows yet. */
   gone: readonly string[]
   rows: readonly WarehouseRow[]
   /** For a table with `endsIn`: the keys whose rows are kept and marked as ended, including rows just written. */
@@ -40,8 +40,8 @@ export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
 }
 
 /**
- * The maximum size of DuckDB's log during a rebuild. Each checkpoint recompresses the newest rows of every table, which
- * takes half of the rebuild time at the default 16 MB.
+ * The maximum size of DuckDB's log during a rebuild. Each checkpoint recompresses the newest rows of every table. At the
+ * default 16 MB, that takes half of the rebuild time.
  */
 const rebuildLog = '256MB'
 
@@ -131,7 +131,10 @@ function creating({ name, columns }: AnyTable): string {
   return `CREATE OR REPLACE TABLE ${name} (${parts.join(', ')})`
 }
 
-/** Appends a table's missing trailing optional columns. @returns false if the table is missing or differs in another way */
+/**
+ * Adds any optional columns that are missing from the end of a table.
+ * @returns false if the table does not exist or differs in another way
+ */
 async function widened(writer: DuckDBConnection, { name, columns }: AnyTable): Promise<boolean> {
   const found = await writer.runAndReadAll(
     'SELECT column_name, data_type FROM duckdb_columns() WHERE table_name = $1 ORDER BY column_index',

@@ -17,8 +17,8 @@ import { createWarehouse, type Warehouse } from '.'
 import { openStore } from './store'
 
 /*
- * Tests the reporting copy as a terminal runs it, in a separate process that can exit at any moment. The timeout is long
- * because that process takes seconds to start from source and runs at low priority.
+ * Tests the reporting copy the way a terminal runs it: in a separate process that can exit at any moment. The timeout is
+ * long because that process takes seconds to start from source and runs at low priority.
  */
 vi.setConfig({ testTimeout: 150_000 })
 

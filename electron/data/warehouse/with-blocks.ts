@@ -11,8 +11,8 @@ const claimedByOrders = `
     LEFT JOIN (SELECT event_id, count(*) AS kept FROM reservations GROUP BY event_id) USING (event_id)`
 
 /**
- * The claim prefixes that may contain blocks, namely those of events with more claims than their orders account for.
- * Reading all claims, most of which the orders already cover, would make a rebuild 50 % slower.
+ * The claim prefixes of the events that might have blocks, meaning events with more claims than their orders account for.
+ * The orders already cover most claims, and reading them all would make a rebuild 50 % slower.
  * @param store must contain every order at this revision
  */
 export async function withBlocks(store: Store, connection: Connection, revision: number): Promise<string[]> {

@@ -19,7 +19,7 @@ export interface AppWindow {
 
 export type Showing = Pick<Flags, 'dataDir' | 'window'>
 
-/** Why no window can be opened; the address has to be opened by hand. */
+/** Why no window can be opened. The user then has to open the address manually. */
 export type NoWindowReason = 'noDisplay' | 'noBrowser' | 'browserFailed'
 
 /**
@@ -52,7 +52,10 @@ async function openInDefaultBrowser(page: string): Promise<AppWindow | NoWindowR
   return (await platform.session.open(page)) ? { ended: Promise.resolve(false), isOwn: false } : 'noBrowser'
 }
 
-/** Writes an owner-only page that redirects to `address`, to keep the token off the command line, which any user can see. */
+/**
+ * Writes a page that redirects to `address` and that only its owner can read. This keeps the token off the command line,
+ * which any user can see.
+ */
 async function openingPage(profile: string, address: string): Promise<string> {
   await mkdir(profile, { recursive: true, mode: 0o700 })
   const path = join(profile, 'open.html')
@@ -74,7 +77,7 @@ function browserArguments(url: string, profile: string, isKiosk: boolean): strin
     `--user-data-dir=${profile}`,
     // Ties the window to its menu entry and icon.
     `--class=${programName}`,
-    // Without its language packs, Chromium would report the computer's language as English.
+    // Without language packs, Chromium would report the computer's language as English.
     `--accept-lang=${Intl.DateTimeFormat().resolvedOptions().locale}`,
     '--disable-features=Translate',
     '--no-first-run',

@@ -295,7 +295,7 @@ describe('a connection to the router', () => {
 
 describe('the page count', () => {
   it('is empty only after a period with no pages', async () => {
-    // The test controls when each timeout fires, so a slow reload cannot miss it.
+    // The test controls when each timeout fires, so a slow reload cannot be too late.
     const waits: AbortController[] = []
     using timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation(() => {
       const wait = new AbortController()

@@ -17,7 +17,7 @@ export interface Machine {
 
 export interface Browser {
   path: string
-  /** For a browser confined by Ubuntu's snap, the only folder it can write to. */
+  /** If the browser is an Ubuntu snap, the only folder that it can write to. */
   boxedFolder?: string
 }
 

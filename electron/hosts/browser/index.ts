@@ -19,7 +19,7 @@ export interface BrowserHostOptions {
   files: PageFiles
   servePage(port: PagePort): void
   log: Log
-  /** A page that has not answered a ping before the next is due is disconnected. Default: 30 s. */
+  /** A page is disconnected if it has not answered a ping by the time the next one is due. Default: 30 s. */
   pingEveryMs?: number
 }
 

@@ -34,7 +34,7 @@ async function startAt(
     return await startBrowserHost({ ...options, port: last.port, token: last.token })
   } catch (error) {
     if (port !== 0 || !(error instanceof PortTaken)) throw error
-    // Use a new token too: a reloaded page may have sent the old one to the program that now has the port.
+    // Use a new token too, because a reloaded page might have sent the old token to the program that now has the port.
     return startBrowserHost({ ...options, port: 0 })
   }
 }

@@ -3,7 +3,7 @@ import type { WebSocketServer } from 'ws'
 
 /** The pages that are connected to a browser host. */
 export interface PageTracker {
-  /** How many have connected so far. */
+  /** How many pages have connected so far. */
   readonly seen: number
   /** Resolves when more than `seen` pages have connected. */
   moreThan(seen: number): Promise<void>

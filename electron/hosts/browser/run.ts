@@ -15,7 +15,7 @@ import { openAppWindow, type Showing } from './app-window'
 import { startAtOwnAddress } from './own-address'
 import { print, say, sayAddress, sayOnDesktop } from './say'
 
-/** A page counts as closed after being disconnected this long. In a browser that we do not control, it may be reloading. */
+/** How long a page must be disconnected to count as closed. In a browser that we do not control, it might be reloading. */
 const closedAfterMs = { ownBrowser: 500, otherBrowser: 5_000 }
 
 const forever = (): Promise<never> => new Promise(() => {})
@@ -122,7 +122,7 @@ async function showRunning(flags: Flags, running: RunRecord): Promise<void> {
   await (typeof window === 'string' ? sayAddress(window, running.address) : window.ended)
 }
 
-/** The line that scripts wait for. */
+/** Prints the line that scripts wait for. */
 function announce(url: string, endpoints: readonly string[]): Promise<void> {
   return print(JSON.stringify({ url, endpoints }))
 }

@@ -6,7 +6,7 @@ import type { NoWindowReason } from './app-window'
 
 export const say = (sentence: string): void => void process.stderr.write(`${sentence}\n`)
 
-/** Resolves when the line is written: on some systems an immediate exit would lose it. */
+/** Resolves once the line is written, because on some systems an immediate exit would lose it. */
 export function print(line: string): Promise<void> {
   return new Promise(resolve => process.stdout.write(`${line}\n`, () => resolve()))
 }

@@ -33,7 +33,7 @@ const startingMs = 60_000
 export interface ClusterAccessOptions
   extends Pick<Invocation, 'flags' | 'io'>,
     Partial<Pick<Invocation, 'signal'>> {
-  /** Set for commands that add data, which may create a new data folder. Other commands would only report on an empty venue. */
+  /** Set for commands that add data; these can create a new data folder. Other commands would only find an empty venue. */
   makesFolder?: boolean
   /** Use the data folder's own cluster, even if a connection to another cluster is saved. */
   isOwn?: boolean
@@ -41,7 +41,8 @@ export interface ClusterAccessOptions
 
 /**
  * Runs `work` on the cluster that the flags select: the given or saved endpoints, the running application's cluster, or
- * the data folder's own. The last is started for `work` and stopped afterwards. If a till is loading the demo, `work` waits for it.
+ * the data folder's own cluster. In the last case, the cluster is started for `work` and stopped afterwards. If a till is
+ * loading the demo, `work` runs once loading has finished.
  */
 export async function withCluster<T>(
   { flags, io, signal, makesFolder = false, isOwn = false }: ClusterAccessOptions,
@@ -81,8 +82,8 @@ export async function withCluster<T>(
       return onCluster(nodeAgent.state().endpoints, await accessInUse(dataDir, flags))
     })
   const saved = record?.endpoints
-  // Use the saved connection unless the application was started with other endpoints. In that case its credentials came
-  // from flags, which this command needs too.
+  // Use the saved connection, unless the application was started with other endpoints. In that case the application got
+  // its credentials from flags, and this command needs the same flags.
   if (saved && (!running?.endpoints || isDeepStrictEqual(running.endpoints, saved)))
     return onCluster(saved, await accessInUse(dataDir, flags))
   const onRunning = ({ endpoints: at = [], namespace }: RunRecord) => onCluster(at, { namespace, ...flags })

@@ -5,7 +5,7 @@ import type { FlagDefinitions, FlagValues } from '../launch/options'
 export interface CommonFlags extends ClusterAccess {
   /** The data folder whose cluster is used if no endpoints are given. */
   dataDir: string
-  /** The last line of standard output is one JSON value. */
+  /** Whether the last line of standard output is a single JSON value. */
   json: boolean
 }
 
@@ -29,7 +29,7 @@ export interface Io {
 export interface CliCommand {
   /** The text after the command's name on the first line of its help, such as `[--events N]`. */
   usage: string
-  /** The rest of its help: what it does, then its flags. */
+  /** The rest of the help text: what the command does, followed by its flags. */
   help: string
   options: FlagDefinitions
   /** @returns the exit status; 0 only if the command succeeded */
@@ -42,7 +42,7 @@ export interface StandaloneCommand extends Omit<CliCommand, 'run'> {
   run(invocation: Omit<Invocation, 'flags'>): Promise<number>
 }
 
-/** A failure that is printed as one sentence, without a stack. Exit status 2: wrong usage; 1: the work failed. */
+/** A failure that is printed as one sentence, without a stack. The exit status is 2 for a usage error and 1 otherwise. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure'
   constructor(

@@ -4,7 +4,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { CommandFailure, type Io } from './command'
 
-/** How long to wait for a demo load by an unknown till, which may have been closed partway through. */
+/** How long to wait while an unknown till loads the demo. That till might have been closed partway through. */
 const othersTakeMs = 60_000
 
 /** The demo is written in many transactions and violates the audit rules until the last one commits. */

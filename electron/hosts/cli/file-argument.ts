@@ -9,7 +9,7 @@ export function fileOf(command: string, { positionals }: Pick<Invocation, 'posit
   return resolve(path)
 }
 
-/** Rejects a path where no file can be created, before a cluster is started. @throws CommandFailure */
+/** Checks that a file can be created at `path`. Call it before starting a cluster. @throws CommandFailure */
 export function checkTarget(path: string): void {
   const folder = dirname(path)
   if (!isFolder(folder))

@@ -1,6 +1,6 @@
 import type { CliCommand, Invocation } from './command'
 
-/* An empty result is valid and normally exits with 0. Scripts that need to detect it can opt in to this status. */
+/* The exit status for an empty result, for scripts that opt in. Otherwise an empty result is valid and exits with 0. */
 
 const nothingFound = 3
 

@@ -82,7 +82,7 @@ it('every command prints the JSON line and exit status documented in the manual'
 
 it('a report runs up to the venue’s business day, which may be ahead of the UTC date', async () => {
   const { run } = await populated()
-  // Nine in the morning of 2 June in Auckland.
+  // 9 a.m. on 2 June in Auckland.
   vi.setSystemTime('2099-06-01T21:00:00Z')
   onTestFinished(() => void vi.useRealTimers())
   expect(await run('report', 'orders', '--from', '2099-06-03')).toMatchObject({

@@ -62,7 +62,7 @@ it('restores an admin’s access while the till is running, and ends their exist
   )
   await again.session.signIn({ username: 'ines', password })
 
-  // The till can still write to its audit trail after the command has written to a separate one.
+  // The till can still write to its audit trail after the command has written to a separate trail.
   const jonas = { username: 'jonas', name: 'Jonas Weber', role: 'admin' as const, password: forgotten }
   await again.users.create({ operationId: newId(), ...jonas })
   const { status, err } = await run()

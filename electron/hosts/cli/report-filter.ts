@@ -40,7 +40,7 @@ export async function withDays(connection: Connection, given: Partial<ReportFilt
   return filter
 }
 
-/** The venue's business day. On an Auckland morning, it is a day ahead of the UTC date. */
+/** The venue's current business day. In Auckland in the morning, this is a day ahead of the UTC date. */
 async function today(connection: Connection): Promise<string> {
   const { momentOf } = await venueDays(connection)
   return new Date(momentOf(Date.now()).day * dayMs).toISOString().slice(0, 10)

@@ -77,8 +77,8 @@ With --json the last line is {"ok","revision","keys","bytes"}, which describes t
         await chooseOwnDir(connection, { dataDir, folder, log }),
       ).terminalId.read()
       io.err(`In the restored venue, this computer is ${terminalId ?? 'a new till'}.`)
-      // If changes will be replayed from journals, the till's audit trail must first continue unchanged. The till then
-      // records the restore when it starts.
+      // If changes will be replayed from journals, the till's audit trail must stay unchanged until then. In that case
+      // the till records the restore itself when it starts.
       if (terminalId && !(await connection.get(restoreEpochKey)))
         await tellRestored(
           dataDir,

@@ -4,7 +4,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { systemClock } from '../../platform/clock'
 import { type Actor, type AuditLog, createAuditLog } from '../../terminal/audit-log'
 
-/** Commands have their own audit trail: the till may be running, and must be the only writer of the till's trail. */
+/** Commands have their own audit trail, because the till might be running and must be the only writer of its trail. */
 export const trailId = 'CLI'
 
 export const commandAuditLog = (connection: Connection): AuditLog =>

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir, uptime } from 'node:os'
 import { join, resolve } from 'node:path'
 
-/** Temporary folders for open documents. Only this user can read them, because anyone with a ticket's code can get in. */
+/** Temporary folders for open documents. Only this user can read them, because a ticket's code is enough to gain entry. */
 export interface DocumentFolders {
   /** Creates a new temporary folder, because a viewer may still have an earlier document of the same name open. */
   add(): string
@@ -13,8 +13,8 @@ export interface DocumentFolders {
 const anyTill = 'box-office-documents-'
 
 /**
- * Also removes documents left by earlier runs, since the application cannot clean up after a shutdown or a crash. Call it
- * only in the single instance running for `dataDir`.
+ * Also removes documents left by earlier runs, since the application cannot clean up after a system shutdown or a crash.
+ * Call this only in the one instance that is running for `dataDir`.
  */
 export function documentFolders(dataDir: string): DocumentFolders {
   const thisTill = `${anyTill}${createHash('sha256').update(resolve(dataDir)).digest('hex').slice(0, 12)}-`

@@ -12,7 +12,7 @@ import { desktopText } from './users-choice'
 
 /**
  * Handles files downloaded by pages (renderer/ui/documents.ts). A document opens in the system viewer, which can print
- * and save it. For an export, the user is asked where to save it. Any failure or rejection is shown in a dialog.
+ * and save it. For an export, the user is asked where to save the file. Any failure or rejection is shown in a dialog.
  *
  * @returns a function that deletes the documents; call it when the application exits
  */
@@ -73,7 +73,7 @@ async function show(page: WebContents, path: string, log: Log): Promise<void> {
     message: desktopText().notOpened(basename(path)),
     detail: desktopText().noPdfProgram,
   }
-  // The document may be an original, so keep offering to save it until the user declines in this dialog.
+  // The document might be an original, so keep offering to save it until the user explicitly declines.
   while (await offer(page, saying, desktopText().saveIt))
     if (await saveAs(page, basename(path), await readFile(path), log)) return
 }

@@ -4,9 +4,9 @@ import { endingOf, type FilePurpose, fileTypes } from '#shared/base/saved-files'
 const unusable = /[\p{Cc}/\\:*?"<>|]/gu
 
 /**
- * Returns the file that a download may be saved as, or undefined to reject it. A file is written to disk only if our own
- * page created it and its extension matches its type. Only PDFs are passed to other programs. The rest of the name is
- * irrelevant.
+ * Returns the file to save a download as, or undefined to reject the download. A file is written to disk only if our own
+ * page created it and its extension matches its type. The rest of the name is irrelevant. Only PDFs are passed to other
+ * programs.
  */
 export function allowedFile(
   url: string,

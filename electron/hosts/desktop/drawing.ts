@@ -49,7 +49,7 @@ export function keepDrawn(
   page.on('did-fail-load', (_event, code, reason, _url, isMainFrame) => {
     if (isMainFrame && reason !== 'ERR_ABORTED') brokeDown(reason || `error ${code}`)
   })
-  // A process that dies before it takes over the page may fire neither of those events.
+  // If the process dies before it takes over the page, it is possible that neither of the events above fires.
   page.on('did-stop-loading', () => {
     if (page.isDestroyed()) return
     if (page.isCrashed() || !page.getURL()) brokeDown('not started')

@@ -37,9 +37,9 @@ export function end(wanted = 0): void {
 }
 
 /**
- * Routes quit requests from the menu, Cmd+Q and the Dock to `quit`, which may ask for confirmation. Electron reports
- * signals and system shutdown in the same way, so those are handled separately and exit directly. Call this once Electron
- * is ready, or it will reinstall its own signal handlers.
+ * Routes quit requests from the menu, Cmd+Q and the Dock to `quit`, which can ask for confirmation. Electron also reports
+ * signals and system shutdown as quit requests, so those are handled separately and exit directly. Call this after
+ * Electron is ready, or Electron will reinstall its own signal handlers.
  */
 export function onUsersQuit(quit: () => unknown): void {
   platform.session.onEnd(() => end())

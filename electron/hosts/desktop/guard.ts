@@ -4,8 +4,8 @@ import { tell } from './dialogs'
 import { desktopText } from './users-choice'
 
 /**
- * A page may copy text that the user chose, notify an admin about the cluster while the window is hidden, and keep
- * the kiosk's screen on. Every other permission is denied.
+ * Pages are allowed to copy text that the user chose, notify an admin about the cluster while the window is hidden, and
+ * keep the kiosk's screen on. Every other permission is denied.
  */
 const GRANTED = new Set(['clipboard-sanitized-write', 'notifications', 'screen-wake-lock'])
 
@@ -13,8 +13,8 @@ const GRANTED = new Set(['clipboard-sanitized-write', 'notifications', 'screen-w
  * Restricts every page: no navigation to other URLs, no opening windows, no embedded pages, and no permissions beyond
  * `GRANTED`.
  *
- * @param isAllowed whether a page may load this URL
- * @param openLink opens one of our own links in a new window, as on a middle click
+ * @param isAllowed whether a page is allowed to load this URL
+ * @param openLink opens one of our own links in a new window, for example on a middle click
  */
 export function guardPages(
   session: Session,

@@ -4,7 +4,7 @@ import { offer } from './dialogs'
 import { end, isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/** The till that runs the nodes asks before its last window closes, so nothing is lost if the user keeps it open. */
+/** If the till runs the nodes, asks for confirmation before its last window closes, so that cancelling loses nothing. */
 export function askInLastWindow(terminal: App): void {
   app.on('browser-window-created', (_event, window) =>
     window.on('close', event => {
@@ -19,7 +19,7 @@ export function closeWindows(): void {
   for (const window of BrowserWindow.getAllWindows()) window.close()
 }
 
-/** Quits as if the user had closed every window, but asks for confirmation before any of them closes. */
+/** Quits as if the user had closed every window, but asks for confirmation before any window closes. */
 export async function quitByClosing(terminal: App, isKiosk: boolean, open: () => void): Promise<void> {
   const windows = BrowserWindow.getAllWindows()
   if (windows.length === 0) return afterLastWindow(terminal, isKiosk, open)

@@ -15,8 +15,8 @@ export interface MenuOptions {
 }
 
 /**
- * Sets the application's menu. F1 to F12 and Ctrl+Z belong to the counter, so no item uses them. An item whose role
- * defaults to one of these keys gets another shortcut or none.
+ * Sets the application's menu. F1 to F12 and Ctrl+Z belong to the counter, so no menu item uses them. If an item's role
+ * defaults to one of these keys, its shortcut is changed or removed.
  */
 export function setMenu(options: MenuOptions): void {
   app.setAboutPanelOptions({ applicationName, applicationVersion: version, iconPath: icon })
@@ -25,7 +25,7 @@ export function setMenu(options: MenuOptions): void {
   build()
 }
 
-/** Adds a browser-style context menu for fields and selected text, which Electron lacks. */
+/** Electron has no context menu, so this adds a browser-style one for fields and selected text. */
 export function offerEditing(window: BrowserWindow): void {
   window.webContents.on('context-menu', (_event, { isEditable, selectionText }) => {
     const items = editItems().filter(({ role }) => isEditable || (role === 'copy' && selectionText !== ''))
@@ -141,7 +141,10 @@ const asKeyOfPage = (item: MenuItemConstructorOptions): MenuItemConstructorOptio
     ? { label: item.label ?? '', click: (_item, window) => pressControlAnd('A', window) }
     : item
 
-/** Sends the item's shortcut to the page, so that it works both in text fields and in the hall editor, which has its own undo. */
+/**
+ * Sends the item's shortcut to the page, so that the item works in text fields and also in the hall editor, which has its
+ * own undo.
+ */
 function pressControlAnd(keyCode: string, window: Electron.BaseWindow | undefined): void {
   for (const type of ['keyDown', 'keyUp'] as const)
     contentsOf(window)?.sendInputEvent({ type, keyCode, modifiers: ['control'] })

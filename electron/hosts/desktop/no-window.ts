@@ -10,7 +10,7 @@ import { atEnd, end, isEnding } from './ending'
 /**
  * Exits when no window can be rendered, so that an invisible process does not keep the data folder locked. The launcher
  * then retries without graphics acceleration, and falls back to the browser. If the system started the application
- * directly, it does both itself.
+ * directly, the application takes both steps itself.
  *
  * @param browserHost the browser host's script and its flags
  */

@@ -1,10 +1,10 @@
 import { shell } from 'electron'
 import { platform } from '../../platform/os'
 
-/** Finding a program can take many seconds on a busy computer. The long timeout does not delay a successful open. */
+/** Finding a program can take many seconds on a busy computer. The long timeout causes no delay if the file opens. */
 const failsWithinMs = 60_000
 
-/** Opens a file or a folder in the system's default program. @returns false if there is none */
+/** Opens a file or a folder in the system's default program. @returns false if there is no such program */
 export async function openPath(path: string): Promise<boolean> {
   // On Linux, Electron never reports the outcome.
   return platform.name === 'linux'

@@ -2,7 +2,7 @@ import { type CustomScheme, type IpcMainEvent, protocol } from 'electron'
 import type { PageFiles } from '../../application/web/serving/page-files'
 import { SECURITY_HEADERS } from '../../application/web/serving/security-headers'
 
-/** The page has its own origin. With `file:`, it would share one with every file on the computer. */
+/** The page has its own origin. With `file:`, it would share an origin with every file on the computer. */
 export const PAGE_ORIGIN = 'app://box-office'
 export const PAGE_URL = `${PAGE_ORIGIN}/index.html`
 

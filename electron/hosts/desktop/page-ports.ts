@@ -4,7 +4,10 @@ import { overMessagePort } from '../../application/router/serve-message-port'
 import type { Log } from '../../platform/logging/log'
 import { isFromOurPage } from './page-origin'
 
-/** Gives a page a port to the router on request. The page uses it for every call except printing itself (page-printing.ts). */
+/**
+ * Gives a page a port to the router on request. The page uses this port for every call except those that print the page
+ * (page-printing.ts).
+ */
 export function handOutPorts(servePage: (port: PagePort) => void, log: Log): void {
   ipcMain.on('ticketcd:request-port', event => {
     if (!isFromOurPage(event)) {

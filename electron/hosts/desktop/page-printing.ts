@@ -37,7 +37,7 @@ function nameFrom(heading: unknown): string {
   return words?.join('-').toLowerCase() ?? 'box-office'
 }
 
-/** @returns what went wrong, unless the page was printed or the user cancelled */
+/** @returns what went wrong, or undefined if the page was printed or the user cancelled */
 function printInDialog(page: WebContents): Promise<string | undefined> {
   return new Promise(resolve =>
     // Electron 41 shows no dialog unless it is given an initial paper size.

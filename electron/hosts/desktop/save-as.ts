@@ -11,9 +11,9 @@ import { desktopText } from './users-choice'
 let lastFolder: string | undefined
 
 /**
- * Asks where to save a file, repeating until it is written or the user cancels. The page shows the outcome, because Enter
- * can cancel GTK's dialog.
- * @returns whether it was written
+ * Asks where to save a file, and asks again until the file is written or the user cancels. The page shows the outcome,
+ * because pressing Enter can cancel GTK's dialog.
+ * @returns whether the file was written
  */
 export async function saveAs(page: WebContents, name: string, content: Buffer, log: Log): Promise<boolean> {
   for (;;) {

@@ -37,7 +37,7 @@ export const systemSecrets: SecretStore = {
   open: async sealed => (await keyring()).decrypt(Buffer.from(sealed, 'base64')),
 }
 
-/** On Linux, Chromium falls back to its public password when no keyring is available, and then prefixes its output with `v10`. */
+/** On Linux without a keyring, Chromium falls back to a publicly known password and prefixes its output with `v10`. */
 async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
   if (platform.name !== 'linux') return false
   if (safeStorage.getSelectedStorageBackend() === 'basic_text') return true
@@ -45,8 +45,8 @@ async function isKeyKnown({ encrypt }: Keyring): Promise<boolean> {
 }
 
 /**
- * Shortly before it is ready, Chromium names its keyring entry after the application. Up to 0.10.0, a checkout ran under
- * the name "Electron", and its secrets can only be decrypted with that entry.
+ * Chromium names its keyring entry after the application shortly before the `ready` event. Up to 0.10.0, a checkout ran
+ * under the name "Electron", so its secrets can only be decrypted with the entry of that name.
  */
 export function keepKeyringEntry(): void {
   if (app.isPackaged) return

@@ -1,7 +1,7 @@
 import { app } from 'electron'
 
 /**
- * Communicates with the installed command or `npm start`, if that launched this process
+ * Communicates with the installed command or `npm start`, if one of them launched this process
  * (electron/platform/installation/desktop.ts). The command falls back to the browser if Electron exits before showing a
  * window or starting an orderly shutdown.
  */

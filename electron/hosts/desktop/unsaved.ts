@@ -4,7 +4,7 @@ import { offer } from './dialogs'
 import { isEnding } from './ending'
 import { desktopText } from './users-choice'
 
-/** The page saves a hall plan immediately when asked to close. This is long enough on a healthy cluster. */
+/** When asked to close, the page saves a hall plan immediately. This is enough time for that on a healthy cluster. */
 const savingMs = 1_000
 
 const question = () => ({
@@ -13,8 +13,8 @@ const question = () => ({
 })
 
 /**
- * Asks for confirmation before closing or reloading a page with an unsaved form or hall plan, which Electron would
- * silently block. There is no prompt during shutdown.
+ * Asks for confirmation before closing or reloading a page with an unsaved form or hall plan. Otherwise Electron would
+ * silently block the action. There is no prompt during shutdown.
  * @returns a function that reports whether the user has chosen to leave
  */
 export function askAboutUnsaved(window: BrowserWindow): () => boolean {

@@ -9,12 +9,12 @@ const choice = z.object({ language: z.string(), theme: z.enum(['light', 'dark', 
 
 let language = systemLanguage
 
-/** The text for menus and dialogs in the page's language, or in the computer's until a page reports one. */
+/** The text for menus and dialogs in the page's language. Until a page reports its language, the computer's is used. */
 export const desktopText = () => catalogues[language].desktopText
 
 export const usersChoice = new EventEmitter<{ language: [] }>()
 
-/** Applies the language and theme last reported by a page to menus and dialogs. */
+/** Makes menus and dialogs use the language and theme that a page last reported. */
 export function followUsersChoice(): void {
   ipcMain.on('ticketcd:shows-as', (event, said) => {
     const { data } = choice.safeParse(said)

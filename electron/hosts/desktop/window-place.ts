@@ -18,12 +18,12 @@ export type WindowPlace = z.infer<typeof place>
 
 const USUAL = { width: 1440, height: 900 }
 const STEP = 32
-/** Below this the counter no longer fits. */
+/** The counter does not fit in a smaller window. */
 export const SMALLEST = { width: 960, height: 600 }
 
 const pathIn = (dataDir: string) => join(dataDir, 'window.json')
 
-/** Positions the next window near an open one or where the last one was, or centres it if that position is off screen. */
+/** Positions the next window near an open window, or where the last window was. Centres it if that would be off screen. */
 export function nextPlace(dataDir: string): { bounds: Partial<Rectangle>; maximized: boolean } {
   const last = besideOpenWindow() ?? lastPlace(dataDir)
   if (!last) return { bounds: clipped(USUAL), maximized: false }
@@ -44,8 +44,7 @@ export function rememberPlace(window: BrowserWindow, dataDir: string, log: Log):
     }
   }
   window.on('close', save)
-  // A page that closes itself, for example after the quit prompt, fires only this event. It is missing from Electron's
-  // types.
+  // If a page closes itself, for example after the quit prompt, only this event fires. Electron's types omit the event.
   window.webContents.on('close' as 'destroyed', save)
 }
 

@@ -20,7 +20,7 @@ export interface DesktopWindowOptions {
   log: Log
 }
 
-/** The page's own colours (renderer/ui/tokens.css), so that nothing flashes before it is drawn. */
+/** The page's own colours (renderer/ui/tokens.css), so that the window does not flash before the page is drawn. */
 const BACKGROUND = { light: '#f1f3f6', dark: '#0c0f14' }
 
 /** The window stays hidden until its page has rendered. If that fails, `giveUp` is called with the reason. */
@@ -67,7 +67,8 @@ export function openWindow(
 }
 
 /**
- * Lets the page park its basket before the window closes. The page alone cannot distinguish closing from a reload.
+ * Lets the page park its basket before the window closes. The page cannot tell by itself whether it is closing or
+ * reloading.
  * @param isDecided whether the user has chosen to discard unsaved changes. Until then, a page with unsaved changes keeps
  * its basket
  */

@@ -41,7 +41,7 @@ ${accessHelp}
 
 For audit, backup, restore, report, query and other commands: ${cliCommand()} help`
 
-/** The output for `--version` or `--help`. If there is any, the host prints it and starts nothing. */
+/** The output for `--version` or `--help`. If there is output, the host prints it and starts nothing. */
 export function answerTo(args: readonly string[]): string | undefined {
   if (args.includes('--version')) return version
   return args.includes('--help') ? USAGE : undefined
@@ -81,7 +81,7 @@ const OPTIONS = {
   nodes: { type: 'string', default: '3' },
 } as const
 
-/** Our flags and their values, without the switches and folder that are also on Electron's command line. */
+/** Our own flags and their values, without the Chromium switches and the folder on Electron's command line. */
 export function ownArguments(args: readonly string[]): string[] {
   const { values } = readOptions(args.filter(isOurs), OPTIONS)
   return Object.entries(values).flatMap(([name, value]) =>

@@ -25,7 +25,7 @@ export interface Launch {
   outcome: 'owned'
   log: Log
   folder: OwnedFolder
-  /** Starts the application, and records its cluster in the data folder as soon as that is known. */
+  /** Starts the application, and records its cluster in the data folder as soon as the cluster is known. */
   start(files?: PageFiles): App
   /** Makes later launches wait for this run to end. Call it before the pages close. */
   sayEnding(): Promise<void>
@@ -59,7 +59,7 @@ export async function launch(
   for (;;) {
     const claim = await claimDataFolder(flags.dataDir, host)
     if (claim.outcome === 'owned') return launchIn(claim.folder, flags, host, version, secrets, printers)
-    // A second headless start prints the same line for scripts as the first, so it needs the endpoints too.
+    // A second headless launch prints the same line for scripts as the first launch did, so it also needs the endpoints.
     const record = await claim.found(PATIENCE_MS, flags.headless ? 'endpoints' : 'address')
     if (record === 'silent')
       throw new Error(

@@ -36,8 +36,8 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
     await file.datasync()
   }
 
-  // Writes synchronously to the system's cache: a line takes a few microseconds, and ten times as long through a
-  // worker thread. Only the flush to disk is awaited.
+  // Writes synchronously to the system's cache. This takes a few microseconds per line; a worker thread would take ten
+  // times as long. Only the flush to disk is awaited.
   function append(line: Line): void {
     if (rewriting) return void rewriting.held.push(line)
     const text = `${torn ? '\n' : ''}${JSON.stringify(line)}\n`
@@ -81,7 +81,7 @@ export async function openJournalFile<Line>(path: string): Promise<JournalFile<L
  * Reads a journal's lines, treating a missing file as empty. Skips lines that are not JSON, including a last line that is
  * still being written.
  * @param start the byte offset of the first line to read
- * @throws Error on a line with `v` above 1, which later releases use to mark lines that must not be skipped
+ * @throws Error if a line's `v` is above 1. Later releases use this to mark lines that must not be skipped
  */
 export async function* linesOf<Line>(path: string, log?: Log, start = 0): AsyncGenerator<Line> {
   if (!existsSync(path)) return

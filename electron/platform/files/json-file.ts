@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import { readFile } from '../os/file-system'
 import { writeWhole } from './write-whole'
 
-/** Writes `value` to `path` atomically, even if the machine stops partway through. Readable by the owner only. */
+/** Writes `value` to `path` atomically, even if the machine stops partway through. Only the owner can read the file. */
 export const writeJsonFile = (path: string, value: unknown): Promise<void> =>
   writeWhole(path, `${JSON.stringify(value, undefined, 2)}\n`)
 

@@ -4,8 +4,8 @@ import { Refusal } from '#shared/contract/refusals'
 import { mkdir } from '../os/file-system'
 
 /**
- * Creates a user-specified folder if it is missing, and checks that it is writable. Never creates parent folders, or a
- * mistyped path or one on a disconnected drive would end up on the local disk.
+ * Creates a user-specified folder if it is missing, and checks that it is writable. Never creates parent folders, because
+ * a mistyped path or a disconnected drive would then put the folder on the local disk.
  * @throws Refusal `FOLDER_UNWRITABLE`
  */
 export async function requireWritable(folder: string): Promise<void> {
@@ -21,7 +21,7 @@ export async function requireWritable(folder: string): Promise<void> {
   }
 }
 
-/** The first folder along a path that does not exist. */
+/** The first missing folder in a path. */
 async function firstMissing(path: string): Promise<string> {
   const parent = dirname(path)
   if (parent === path) return path

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { open, rename, rm, syncFolder } from '../os/file-system'
 
-/** Writes a file atomically, so that only its owner can read it. Once this has resolved, the content survives a power cut. */
+/** Writes a file atomically. Only its owner can read it. Once this has resolved, the content survives a power cut. */
 export async function writeWhole(path: string, content: string | AsyncIterable<Uint8Array>): Promise<void> {
   const draft = `${path}.${randomUUID()}`
   try {

@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { desktopFolder, isPacked, noWindowStatus, programName } from '.'
 import { handOver } from './hand-over'
 
-/** The Electron application of the package that this command belongs to. The zip and npm's tarball have none. */
+/** The Electron application in this command's package. The zip and the npm tarball do not include one. */
 export function ownDesktop(): string | undefined {
   const program = join(dirname(dirname(process.execPath)), desktopFolder, programName)
   return isPacked() && existsSync(program) ? program : undefined
@@ -21,10 +21,10 @@ interface WindowFailure {
 }
 
 /**
- * Runs the desktop application until it exits, for the installed command and for `npm start`. If no window appears and
+ * Runs the desktop application until it exits. Used by the installed command and `npm start`. If no window appears and
  * the cause is unknown, retries without graphics acceleration.
  * @param sandboxRemedy completes the sentence "For the desktop window, …"
- * @returns its exit status, or one line explaining why there is no window and how to fix that
+ * @returns the exit status, or one line explaining why there is no window and how to fix that
  */
 export async function runDesktop(
   program: string,
@@ -55,7 +55,7 @@ function knownCause(said: string, sandboxRemedy: string): string | undefined {
 
 /**
  * The only way to check that the libraries, sandbox and display work is to launch the application. It sends a message
- * once it is up (electron/hosts/desktop/starter.ts), so exiting without one means that it failed to start.
+ * once it is up (electron/hosts/desktop/starter.ts), so if it exits without that message, it failed to start.
  */
 async function tryDesktop(program: string, args: readonly string[]): Promise<number | WindowFailure> {
   let wasUp = false
@@ -79,7 +79,7 @@ async function tryDesktop(program: string, args: readonly string[]): Promise<num
   }
 }
 
-/** Chromium logs an error for each D-Bus service that a system lacks, and works without them. */
+/** Chromium logs an error for each missing D-Bus service, but works without these services. */
 const dbusNoise = /^\[[\d:/.]+:ERROR:dbus\/\w+\.cc:\d+\]/
 
 /**
@@ -109,10 +109,10 @@ function switches(): string[] {
 }
 
 function environmentFor(line: readonly string[]): NodeJS.ProcessEnv {
-  // The terminals of some editors set this variable, which would turn Electron into a plain Node.
+  // Some editors set this variable in their terminals. It would make Electron run as plain Node.
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
   if (/^[ -~]*$/.test(line.join(' ')) || String(spawnSync('locale', ['charmap']).stdout).trim() === 'UTF-8')
     return env
-  // Electron reads its paths in the locale's encoding. Below a folder such as /home/jürgen, it would lose its preload script.
+  // Electron decodes paths using the locale. Under a folder such as /home/jürgen, it would not find its preload script.
   return { ...env, LC_ALL: 'C.UTF-8', LANGUAGE: env.LANGUAGE || env.LC_ALL || env.LC_MESSAGES || env.LANG }
 }

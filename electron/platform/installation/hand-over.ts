@@ -19,8 +19,8 @@ export async function handOver(child: ChildProcess): Promise<ProcessExit> {
   let wasStopped = false
   function passOn(signal: NodeJS.Signals): void {
     wasStopped = true
-    // A console sends Ctrl+C directly to the child. Windows also notifies the child when the console closes, an event
-    // that cannot be forwarded.
+    // A console sends Ctrl+C directly to the child. Windows also notifies the child when the console closes; that event
+    // cannot be forwarded.
     const reachesChild =
       signal === 'SIGINT' ? process.stdin.isTTY : signal === 'SIGHUP' && platform.name === 'windows'
     if (!reachesChild) child.kill(signal)

@@ -14,10 +14,10 @@ export const startCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm s
 /** The command that users type before a subcommand such as `audit`. */
 export const cliCommand = (): string => process.env.TICKETCD_COMMAND ?? 'npm run cli --'
 
-/** The folder of a package that holds its own Node and etcd. */
+/** The folder inside a package where its bundled Node and etcd are. */
 export const runtimeFolder = 'runtime'
 
-/** The folder of a Linux package that holds the Electron application. */
+/** The folder inside a Linux package where the Electron application is. */
 export const desktopFolder = 'desktop'
 
 /**
@@ -38,8 +38,8 @@ export const commandIn = (folder: string): [node: string, script: string] => [
 ]
 
 /**
- * Puts the bundled etcd first on the PATH. It is next to `out` in a package, and next to the executable in a Windows
- * installation.
+ * Puts the bundled etcd first on the PATH. In a package, etcd is next to `out`; in a Windows installation, it is next to
+ * the executable.
  * @param scripts the folder of the build's entry points
  */
 export function preferOwnEtcd(scripts: string): void {
@@ -49,14 +49,17 @@ export function preferOwnEtcd(scripts: string): void {
   process.env.PATH = [...folders.filter(existsSync), process.env.PATH].filter(Boolean).join(delimiter)
 }
 
-/** The Windows installer writes this file when it needs to replace the program. An old file is left over from an aborted run. */
+/**
+ * The Windows installer writes this file when it needs to replace the program. An old file is ignored, because it is left
+ * over from an aborted run.
+ */
 export const isInstallerWaiting = (): boolean =>
   (statSync(`${process.execPath}.stop`, { throwIfNoEntry: false })?.mtimeMs ?? 0) > performance.timeOrigin
 
 /** The exit status with which the application asks the installed command to start the newest version. */
 export const restartStatus = 75
 
-/** The exit status of a desktop application that cannot render a window. Its launcher then runs the browser host instead. */
+/** The exit status when the desktop application cannot render a window. The launcher then runs the browser host instead. */
 export const noWindowStatus = 69
 
 /** Whether this script is part of one of our packages or installers, and so will still exist after a reboot. */

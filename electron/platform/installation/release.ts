@@ -6,7 +6,7 @@ export const releaseFileName = 'latest.json'
 
 export const release = z.looseObject({
   version: z.string().regex(versionPattern),
-  /** By platform, such as `linux-x64`. */
+  /** Keyed by platform, such as `linux-x64`. */
   archives: z.record(
     z.string(),
     z.looseObject({ name: z.string().regex(/^\w[\w.-]*$/), sha256: z.string() }),

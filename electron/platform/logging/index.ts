@@ -31,8 +31,8 @@ export interface LogFile {
 const BUFFER_BYTES = 4 * 1024 * 1024
 
 /**
- * Opens the application's log, `<dataDir>/logs/box-office.<n>.log`, which holds redacted JSON lines with ECS field names
- * and is rotated. It is written in this process, because pino's worker thread would need files outside the bundle.
+ * Opens the application's rotating log, `<dataDir>/logs/box-office.<n>.log`. It holds redacted JSON lines with ECS field
+ * names. The log is written in this process, because pino's worker thread would need files outside the bundle.
  *
  * @throws a file system error if the first file cannot be opened
  */

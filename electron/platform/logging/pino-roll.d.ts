@@ -1,4 +1,4 @@
-/** pino-roll 4 ships no types; this is the part of its README that is used here. */
+/** pino-roll 4 ships no types. These cover the parts of its README that we use. */
 declare module 'pino-roll' {
   import type { SonicBoom } from 'sonic-boom'
 

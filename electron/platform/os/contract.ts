@@ -31,7 +31,7 @@ async function startProcess({ script = '', args = [] as string[], forMs = 20_000
   return { identity, exited }
 }
 
-/** Has another process hold a file open for a second, with exclusive access on Windows. */
+/** Starts another process that holds a file open for a second, with exclusive access on Windows. */
 function holdOpen(path: string) {
   const flags = platform.name === 'windows' ? 0x1000_0000 : 0
   return startProcess({ script: `fs.openSync(process.argv[1], ${flags})`, args: [path], forMs: 1_000 })

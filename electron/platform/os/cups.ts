@@ -24,7 +24,7 @@ export function problemOf(printer: IppAttributes): QueueProblem | undefined {
   const state = printer['printer-state']
   if (printer['printer-is-accepting-jobs'] === 'false') return 'refused'
   if (state === stopped) return 'stopped'
-  // An idle printer keeps the reasons of its last job, however long ago they were fixed.
+  // An idle printer still reports the problems of its last job, even if they were fixed long ago.
   if (state !== busy) return undefined
   return reasons.find(([reason]) => reason.test(printer['printer-state-reasons'] ?? ''))?.[1]
 }

@@ -30,8 +30,8 @@ export interface Processes {
 
 export interface Files {
   /**
-   * Runs an operation that opens, renames or removes a file. On Windows this fails while another program, such as a virus
-   * scanner, has the file open, so it is retried for several seconds.
+   * Runs an operation that opens, renames or removes a file. On Windows, the operation fails while another program, such
+   * as a virus scanner, has the file open. It is therefore retried for several seconds.
    * @throws the operation's error, with the code `EBUSY` if the file was not released in time
    */
   whenReleased<T>(operation: () => Promise<T>): Promise<T>
@@ -72,7 +72,7 @@ export interface Locations {
   browsers(user: OsUser): string[]
   /** The file name of a program, such as `etcd.exe` for `etcd`. */
   programFile(name: string): string
-  /** The system's own `tar`. On Windows and macOS it reads zips, unlike a GNU tar that comes first on the PATH. */
+  /** The system's own `tar`. On Windows and macOS it can read zips, whereas a GNU tar earlier on the PATH cannot. */
   readonly tar: string
   /** Whether firewall permissions are tied to a program's path, in which case updates must keep that path. */
   readonly keepsProgramPath: boolean
@@ -82,7 +82,7 @@ export interface DesktopSession {
   hasDisplay(): boolean
   /**
    * Opens a URL or an absolute path in the system's default program.
-   * @param failsWithinMs an opener still running after this time is assumed to have succeeded
+   * @param failsWithinMs if the opening program is still running after this time, it is assumed to have succeeded
    * @returns false if there is no such program
    */
   open(target: string, failsWithinMs?: number): Promise<boolean>
@@ -98,15 +98,15 @@ export interface DesktopSession {
 }
 
 export interface WakeLock {
-  /** Whether the system has granted it. */
+  /** Whether the system has granted the lock. */
   isHeld: true | Unknown
   release(): void
 }
 
 export interface Printers {
-  /** The installed print queues. Use `queue` to get their problems reliably. */
+  /** The installed print queues. To find out reliably whether a queue has a problem, use `queue`. */
   queues(): Promise<PrintQueue[] | Unknown>
-  /** On Windows the name may also be that of a printer share, such as `\\computer\Receipt`. */
+  /** On Windows, `name` can also be a printer share, such as `\\computer\Receipt`. */
   queue(name: string): Promise<PrintQueue | 'gone' | Unknown>
   /** Queues raw bytes for the printer. @throws if the system rejects them, or the signal's reason on abort */
   sendRaw(queue: string, job: { title: string; bytes: Uint8Array }, signal: AbortSignal): Promise<QueuedJob>
@@ -134,7 +134,10 @@ export interface QueuedJob {
 export type JobState = 'waiting' | 'printing' | 'printed' | 'cancelled' | 'gone' | QueueProblem
 
 export interface Autostart {
-  /** The file that makes the system start `program` without a window. If `link` is set, it must point to that file. */
+  /**
+   * The file that makes the system start `program` without a window. If `link` is set, a link at that path must point to
+   * the file.
+   */
   entry(program: BackgroundProgram, user: OsUser): { path: string; link?: string; text: string }
   /** Asks the system to run this user's entries at boot. If it refuses, they run when the user signs in. */
   allowBeforeSignIn(): Promise<void>
@@ -158,5 +161,5 @@ export interface OsChecks {
   firewall(program: string): Promise<'open' | Firewall | Unknown>
 }
 
-/** A firewall that may block other tills, with either the command that lets a till in or the program to allow. */
+/** A firewall that might block other tills. Includes either the command that lets a till in, or the program to allow. */
 export type Firewall = { name: string; command: string } | { name: string; program: string }

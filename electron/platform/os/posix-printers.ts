@@ -11,7 +11,7 @@ export const printers: Printers = {
   async openPort(path) {
     const port = await open(path, constants.O_WRONLY | constants.O_NOCTTY)
     try {
-      // A shell command that wrote to an unplugged printer leaves an ordinary file in its place.
+      // If a shell command writes to an unplugged printer, it leaves an ordinary file at the port's path.
       const found = await port.stat()
       if (!found.isCharacterDevice() && !found.isFIFO()) throw new Error(`${path} is not a printer port`)
       if (isatty(port.fd)) await passBytesUnchanged(port.fd)

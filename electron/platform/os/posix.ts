@@ -36,8 +36,8 @@ export function resume(pid: number): void {
 }
 
 /**
- * Runs a tool that keeps the computer awake while its child command runs. That command is `cat`: its echo confirms that
- * the lock is held, and it exits when its input closes, however this process ends.
+ * Runs a tool that keeps the computer awake while its child command runs. That command is `cat`. Its echo confirms that
+ * the lock is held. It exits when its input closes, which happens no matter how this process ends.
  */
 export async function keepAwakeWith(tool: string, ...flags: string[]): Promise<WakeLock> {
   const child = spawn(tool, [...flags, 'cat'], { stdio: ['pipe', 'pipe', 'ignore'] })

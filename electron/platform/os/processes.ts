@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { platform } from '.'
 
-/** Identifies a process uniquely: pids are reused, but a pid with its start time is not. */
+/** Identifies a process uniquely. Pids are reused, but the combination of pid and start time is not. */
 export interface ProcessIdentity {
   pid: number
   /** An opaque string that is meaningful only on this computer. */
@@ -36,7 +36,7 @@ const goneWithinMs = 10_000
 
 /**
  * Kills any of these processes that are still running, and resolves when all have exited.
- * @throws if one does not exit, or its state cannot be determined
+ * @throws if a process does not exit, or its state cannot be determined
  */
 export async function endProcesses(identities: readonly ProcessIdentity[]): Promise<void> {
   await Promise.all(identities.map(endProcess))

@@ -33,8 +33,8 @@ export async function runTool(
 }
 
 /**
- * Queries a system tool. Many use a non-zero exit status to mean "no", so that is not treated as a failure.
- * @returns its output, or undefined if it is missing, was killed or timed out
+ * Queries a system tool. Many tools use a non-zero exit status to mean "no", so that is not treated as a failure.
+ * @returns the output, or undefined if the tool is missing, was killed or timed out
  */
 export function askTool(command: string, ...args: string[]): Promise<string | undefined> {
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' }

@@ -6,7 +6,7 @@ import { startProcess } from '.'
  * @param options.read extracts the result from a message, or returns undefined to keep waiting; if it throws, the job
  * fails
  * @param options.signal stops the process
- * @param options.failure builds the error for a process that exited without a result, given how it exited
+ * @param options.failure builds the error if the process exits without a result; it receives a description of the exit
  */
 export function askProcess<To, From, Answer>(options: {
   script: string

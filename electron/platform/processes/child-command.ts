@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url'
 
 /**
  * The arguments for running the script `name` as a child process on the application's runtime. In a build, the script is
- * next to the entry point or above its chunks; from source, it runs through tsx. `npm test` sets `TICKETCD_TEST_SCRIPTS`
- * to a fresh build's folder, because tsx takes four times as long to start a script.
+ * next to the entry point, or one folder above the chunks. From source, it runs through tsx. `npm test` sets
+ * `TICKETCD_TEST_SCRIPTS` to a fresh build's folder, because tsx takes four times as long to start a script.
  * @param source the folder of the script's source
  */
 export function childCommand(name: string, source: string): string[] {

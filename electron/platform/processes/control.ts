@@ -5,15 +5,15 @@ import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { linesOf, readLine, sendLine } from './lines'
 
 /*
- * Lets one process of a data folder send commands to another that is not its child. The address consists of a loopback
- * port and a token, and is stored in a file that only the folder's owner can read.
+ * Lets a process send commands to another process that uses the same data folder but is not its child. The address
+ * consists of a loopback port and a token, and is stored in a file that only the folder's owner can read.
  */
 
 type ControlCall = { call: number; order: string; input: unknown }
 type ControlFailure = Pick<Refusal, 'code' | 'data'> | string
 type ControlMessage<News> = { news: News } | { call: number; output?: unknown; failure?: ControlFailure }
 
-/** Each command takes one JSON value and returns one. */
+/** Each command takes one JSON value and returns another. */
 type OrdersOf<Orders> = { [Name in keyof Orders]: (input: never) => unknown }
 
 export type ControlCaller<Orders extends OrdersOf<Orders>> = <Name extends keyof Orders & string>(

@@ -7,7 +7,7 @@ export const sendLine = (socket: Socket, value: unknown): void =>
 
 /**
  * Reads one line of JSON and leaves the remaining data in the socket.
- * @throws if the socket closes first. This function closes it if the line times out, is too long or is not JSON.
+ * @throws if the socket closes first. This function closes the socket if the line times out, is too long or is not JSON.
  */
 export function readLine(socket: Socket, withinMs?: number): Promise<unknown> {
   return new Promise((resolve, reject) => {

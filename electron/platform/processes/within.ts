@@ -1,7 +1,7 @@
 import { constants, setPriority } from 'node:os'
 import pino from 'pino'
 
-/** Read by the application, line by line. */
+/** The application reads this log line by line. */
 export const log = pino({ level: 'info' }, pino.destination(2))
 
 const closesWithinMs = 10_000
@@ -18,7 +18,8 @@ export function workFor<To, From>(
 ): (message: From) => void {
   process.on('message', message => onMessage(message as To))
   process.once('disconnect', () => {
-    // Force the exit if closing hangs on a dead cluster, because an application that was killed cannot do it for us.
+    // Force an exit if closing hangs on a dead cluster. If the application was killed, nothing else will end this
+    // process.
     setTimeout(() => process.kill(process.pid, 'SIGKILL'), closesWithinMs)
     void close().finally(() => process.exit())
   })

@@ -41,8 +41,9 @@ export function createCodes({ connection, clock }: Uses<'connection' | 'clock'>)
     wasSent: async (asked: CodeRequest) => (await read(asked)).own !== undefined,
 
     /**
-     * Resends a code that is still valid, so that a stranger's request cannot invalidate the one its owner is typing.
-     * @param to without a `username`, no email is sent but everything else is the same
+     * If a code is still valid, it is sent again, so that a stranger's request cannot invalidate a code that its owner is
+     * typing.
+     * @param to if it has no `username`, no email is sent but everything else is the same
      * @throws Refusal `MAIL_CODE_PAUSED`
      */
     async send(

@@ -5,7 +5,7 @@ import { type AccountsOptions, createAccounts } from './service'
 
 export type { AccountService } from './service'
 
-/** It has no routes: customers reach it through the kiosk and the API. */
+/** This capability has no routes, because customers reach it through the kiosk and the API. */
 export const accountsCapability = capability({
   start(terminal: Terminal & AccountsOptions & { mail: MailService }) {
     terminal.mail.addWriter(codeWriter(terminal))

@@ -25,7 +25,7 @@ export interface AccountsOptions extends Uses<'connection' | 'replica' | 'clock'
 export interface AccountService {
   /** Whether the venue has a mail server and all its tills support unconfirmed accounts. */
   sendsCodes(): boolean
-  /** If the venue sends codes, the account starts unconfirmed and is sent one. @throws as `customers.register` */
+  /** If the venue sends codes, the account starts unconfirmed and receives a code. @throws as `customers.register` */
   register(by: Actor, visitor: NewCustomer & { email: string; password: string }): Promise<Profile>
   /**
    * Requesting the first code for a different address requires the account's password.
@@ -54,9 +54,9 @@ export interface AccountService {
     request: { present: string; password: string },
     beforeWrite?: (hash: string) => void,
   ): Promise<void>
-  /** Returns a filter for the orders that an account may see. An unconfirmed account sees only the orders it placed itself. */
+  /** Returns a filter for the orders that an account can see. An unconfirmed account sees only the orders it placed itself. */
   sightOf(username: string): Promise<(order: Pick<Order, 'seller'>) => boolean>
-  /** Whether the record has orders that the account may not see. They may belong to the address's real owner. */
+  /** Whether the customer record has orders that are hidden from the account. They might belong to the address's real owner. */
   hasHiddenOrders(username: string): Promise<boolean>
 }
 
@@ -83,7 +83,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
   async function addressAsked(username: string, email: string) {
     const { user } = await livingPerson(connection, username)
     const isNew = (user.unconfirmed?.email ?? user.email)?.toLowerCase() !== email.toLowerCase()
-    // Otherwise the account could move those orders to an address that it controls.
+    // Otherwise the account could move the hidden orders to an address that it controls.
     if (isNew && (await hasHiddenOrders(username))) throw new Refusal('EMAIL_UNCONFIRMED', {})
     return {
       purpose: 'address',
@@ -117,7 +117,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
       const asked = await addressAsked(username, email)
       if (asked.isNew && (password !== undefined || !(await codes.wasSent(asked)))) {
         await requirePassword(username, password ?? '')
-        // Stop a single account from making the venue email one stranger after another.
+        // Stop a single account from using the venue to send emails to many strangers.
         newAddresses.check(username)
         newAddresses.failed(username)
       }
@@ -140,7 +140,7 @@ export function createAccounts(options: AccountsOptions): AccountService {
       })
       if (!email || !sendsCodes()) return
       const mail = passwordMail.queue({ mailId: newId(), to: { username }, data: {}, at: instantOf(clock) })
-      // The password is changed either way.
+      // The password has been changed even if this email cannot be queued.
       await connection
         .txn({ compare: [], success: [mail] })
         .catch((err: unknown) =>

@@ -31,7 +31,8 @@ export interface ApiAttempt {
 
 /**
  * Makes a call idempotent: it runs once, and every retry gets the same outcome at any till. The first till to write the
- * call's key does the work. If that till dies, a retry repeats the work with the same ids, which the services recognise.
+ * call's key does the work. If that till dies, a retry repeats the work with the same ids, so the services recognise the
+ * repeat.
  * @param work must throw only when the outcome is unknown, so that the call can be retried
  * @throws `KEY_UNKNOWN`, `CALL_ID_REUSED`, `CALL_RUNNING`
  */
@@ -53,7 +54,7 @@ interface CallsOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'c
 
 export function createOnce({ connection, replica, terminalId, clock, lease, auditLog }: CallsOptions): Once {
   const kind = keyspace.apiCall
-  /** The latest attempt at each call running on this till. The next attempt waits for it. */
+  /** The latest attempt for each call that is running on this till. The next attempt waits for it to finish. */
   const turns = new Map<string, Promise<unknown>>()
 
   const isOthers = ({ terminalId: owner, at }: StoredCall) =>
@@ -61,7 +62,10 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     replica.state.presences.has(owner) &&
     clock.now() - Date.parse(at) < givenUpAfterMs
 
-  /** A full store rejects new calls, but still returns finished ones. An unfinished call may have created its order. */
+  /**
+   * A full store rejects new calls, but still returns the outcomes of finished calls. An unfinished call might already
+   * have created its order.
+   */
   async function endedCall(key: string, full: ClusterFailure): Promise<KeyValue> {
     const kv = await connection.get(key)
     if (!kv) throw new Refusal('STORAGE_FULL', {})
@@ -81,7 +85,8 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
         seen = await connection.get(key)
         continue
       }
-      // The id is derived from the call, so a retry finds what the call created even if a restore lost its response.
+      // The id is derived from the call, so a retry finds what the call created even if the response was lost in a
+      // restore.
       const callId = stored?.callId ?? v5(`${key} ${fingerprint}`, v5.URL)
       const claimed = { callId, fingerprint, terminalId, at: instantOf(clock) }
       try {

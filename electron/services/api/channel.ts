@@ -6,7 +6,7 @@ import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched
 const remembered = 1_000
 
 /**
- * The updates for one event. A reader's only state is a revision. It receives everything since then merged into one
+ * The updates for one event. A reader's only state is a revision. All changes since that revision are merged into one
  * message, so slow readers need no queue. Readers at the same revision share a message.
  */
 export interface Channel {
@@ -95,7 +95,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   }
 }
 
-/** A base64 bitmap of the unavailable slots, up to the last such slot. 50,000 seats take at most 8.4 kB. */
+/** A base64 bitmap of the unavailable slots, which ends at the last unavailable one. 50,000 seats take at most 8.4 kB. */
 function bitsOf(states: string): string {
   const bits = Buffer.alloc(Math.ceil(states.length / 8))
   for (let slot = 0; slot < states.length; slot++)

@@ -12,7 +12,7 @@ export interface Channels {
   of(eventId: string): Channel
   /** Calls `listener` after each change to the event. @returns a function that unsubscribes */
   listen(eventId: string, listener: () => void): () => void
-  /** The changes since a position. If there are none, waits up to `waitMs` for one. */
+  /** The changes since a position. If there are none, waits up to `waitMs` for a change. */
   next(eventId: string, after: string, waitMs: number): Promise<ProgrammeUpdate>
   close(): void
 }

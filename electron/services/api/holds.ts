@@ -11,7 +11,7 @@ import type { Unattended } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
 
-/* A hold is a basket on an unattended terminal, identified by its order id, which stays the same when the basket moves. */
+/* A hold is a basket on an unattended terminal. Its id is the order id, which stays the same when the basket moves. */
 
 const basketOf = (state: ReplicaState, key: ApiKey, holdId: string) =>
   basketsOf(state, key).find(({ orderId }) => orderId === holdId)
@@ -42,7 +42,7 @@ export interface HoldRequest {
   tickets: WantedTickets
 }
 
-/** Holds all the places or none. If a hold with this id already exists, returns it. */
+/** Holds all the places or none. If a hold with this id already exists, returns that hold. */
 export async function hold(
   terminal: Unattended,
   key: ApiKey,
@@ -55,7 +55,7 @@ export async function hold(
   return unlessRevoked(terminal, key, await selling.hold(actorOf(key), request))
 }
 
-/** Replaces a hold's places in one transaction, so a refusal leaves it unchanged. Its expiry time stays the same. */
+/** Replaces a hold's places in one transaction, so a refusal leaves the hold unchanged. The expiry time stays the same. */
 export async function changeHold(
   terminal: Unattended,
   key: ApiKey,
@@ -74,7 +74,7 @@ export async function extendHold(terminal: Unattended, key: ApiKey, holdId: stri
   return unlessRevoked(terminal, key, await terminal.selling.baskets.extend(actorOf(key), ids))
 }
 
-/** Releases a hold that was written while its key was being revoked. */
+/** Releases a hold that was written while its API key was being revoked. */
 async function unlessRevoked(
   { selling, replica }: Unattended,
   key: ApiKey,

@@ -11,7 +11,7 @@ import { keepVenueServer, type OpenSites } from './server'
 
 export type { OpenSites } from './server'
 
-/** It starts last and stops first, because the server's sites use the other services. */
+/** This capability starts last and stops first, because the server's sites use the other services. */
 export const apiCapability = capability({
   start: (
     terminal: Terminal & { selling: SellingService; settings: SettingsService; openSites: OpenSites },

@@ -37,7 +37,7 @@ export const isRevoked = (state: ReplicaState, { keyId }: ApiKey): boolean =>
 /** API clients have no supervisor, so the selling service refuses anything that needs approval. */
 export const unapproved = (key: ApiKey): Approved => ({ ...actorOf(key), approvedBy: undefined })
 
-/** The baskets that a key holds, across all tills. */
+/** The baskets that an API key holds, across all tills. */
 export const basketsOf = (state: ReplicaState, key: ApiKey) =>
   [...state.baskets.values()]
     .map(({ value }) => value)
@@ -46,14 +46,15 @@ export const basketsOf = (state: ReplicaState, key: ApiKey) =>
 const kind = keyspace.config.apiKeys
 const record = { kind, key: kind.key(), what: kind.key() }
 
-/** @throws Refusal `EDITED_MEANWHILE` with the name, if another key has it; `LIMIT_EXCEEDED`; `HOUSE_NOT_RAISED` */
+/** @throws Refusal `EDITED_MEANWHILE` (with the name) if another key has that name; `LIMIT_EXCEEDED`; `HOUSE_NOT_RAISED` */
 export async function makeApiKey(
   options: Uses<'connection' | 'auditLog' | 'clock'>,
   by: { username: string },
   request: Input<'apiKeys', 'create'>,
   onWritten = async (_revision: number) => {},
 ) {
-  // An older till could not revoke any key if one had a task it did not recognise, and it would ignore a share limit.
+  // A key with an unknown task would stop an older till from revoking any key. An older till would also ignore a share
+  // limit.
   if (
     (request.task === 'door' || isLimited(request)) &&
     !(await reachesNow(options.connection, formatVersions.changes))
@@ -133,8 +134,8 @@ export function createApiKeys(options: ApiKeysOptions): ApiKeys {
     async releaseUnpaid(by, { name }) {
       const released: Order[] = []
       for (const { orderId } of (await reservations()).get(name) ?? []) {
-        // Skip a locked reservation, which may have been paid. Passing no approval also protects one that has just
-        // received a deposit.
+        // Skip a locked reservation, because it might have been paid. Passing no approval also protects a reservation
+        // that has just received a deposit.
         if (locksIn(replica.state).has(orderKey(orderId))) continue
         const order = await selling
           .releaseReservation(

@@ -21,7 +21,7 @@ interface Indexed {
   era: string
   /** The entries include every change up to this revision, and possibly later ones. */
   revision: number
-  /** No till can have seen a later revision. */
+  /** No till can have seen a revision later than this. */
   clusterRevision: number
   entries: OrderIndexEntry[]
 }
@@ -34,9 +34,9 @@ function entryOf({ order, kv: { modRevision } }: OrderRecord): OrderIndexEntry {
 }
 
 /**
- * Keeps a small entry for each order, because the cluster has no index from a shop or an event to an order with no
- * remaining places. The first call reads all orders; later calls read only those reported by the watch. Nothing is read
- * from etcd's history, so compaction has no effect.
+ * Keeps a small entry for each order, because the cluster cannot look up an order by shop or event once it has no places
+ * left. The first call reads all orders; later calls read only those reported by the watch. Nothing is read from etcd's
+ * history, so compaction has no effect.
  */
 export function createOrderIndex({ connection, replica }: Uses<'connection' | 'replica'>) {
   let known: { era: string; entries: Map<string, OrderIndexEntry>; changed: Set<string> } | undefined
@@ -46,7 +46,7 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
     for (const key of orders) known?.changed.add(key)
   })
 
-  /** Every sale and step updates a `ledger:` key, so the newest one gives the revision that the replica must reach. */
+  /** Every sale and step updates a `ledger:` key, so the replica must reach the revision of the newest such key. */
   async function catchUp(): Promise<number> {
     const prefix = keyspace.ledger.prefix()
     const { kvs, revision } = await connection.range(prefix, prefixEnd(prefix), { keysOnly: true })

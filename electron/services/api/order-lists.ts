@@ -8,14 +8,17 @@ import { maySee } from './own-orders'
 const pageSize = 20
 const changesAtOnce = 100
 
-/** A row's sort position: a number, then the id. A page starts after a position, even if that row has since changed or gone. */
+/**
+ * A row's sort position: a number, then the id. A page starts after a position, even if the row at that position has
+ * since changed or been removed.
+ */
 type OrderListPosition = readonly [rank: number, orderId: string]
 const compare = ([rank, id]: OrderListPosition, [otherRank, otherId]: OrderListPosition) =>
   rank - otherRank || Number(id > otherId) - Number(id < otherId)
 /** Sorts after every id. */
 const lastId = '~'
 
-/** @returns the groups of `form` @throws Refusal `BAD_REQUEST` */
+/** @returns the capture groups of `form` @throws Refusal `BAD_REQUEST` */
 export function readPosition(after: string, form: RegExp): string[] {
   const groups = form.exec(after)?.slice(1)
   if (groups) return groups
@@ -24,7 +27,7 @@ export function readPosition(after: string, form: RegExp): string[] {
   })
 }
 
-/** The first rows after a position. Only those are kept, to avoid sorting all the venue's orders for each page. */
+/** The first rows after a position. Only these rows are kept, to avoid sorting all the venue's orders for each page. */
 function firstAfter(
   entries: OrderIndexEntry[],
   placeOf: (entry: OrderIndexEntry) => OrderListPosition,
@@ -74,7 +77,7 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
       }
     },
 
-    /** Sorted by last change, oldest first. A position from before a restore restarts from the beginning. */
+    /** Sorted by last change, oldest first. If the position predates a restore, the list starts again from the beginning. */
     async changed(key: ApiKey, after: string | undefined) {
       const [givenRestoreEpoch, given, orderId = ''] = after
         ? readPosition(after, /^([\da-f]{12})\.(\d+)\.(.+)$/)

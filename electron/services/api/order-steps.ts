@@ -16,7 +16,7 @@ import { withStoredCodes } from './payments'
 import { publishedInventory } from './programme'
 import { explained, situationOf } from './situations'
 
-/** The operations that a call can perform on an order that its key has access to. */
+/** The operations that a call can perform on an order that the API key has access to. */
 export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { key: ApiKey }, order: Order) {
   const { selling, replica } = terminal
   const by = unapproved(key)
@@ -27,8 +27,8 @@ export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { ke
       selling.collectPaid(by, { ...step, payments: await withStoredCodes(terminal, payments) }),
 
     /**
-     * @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer kiosk has handled the sale, because it may have taken
-     * cash or printed tickets
+     * @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer kiosk has handled the sale, because cash might have
+     * been taken or tickets printed
      */
     async cancel() {
       const { status, steps = [] } = order
@@ -55,7 +55,7 @@ export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { ke
         .catch(error => Promise.reject(explained(error, situation)))
     },
 
-    /** Always sets a reference, because a card refund without one is a job for a till's card terminal. @throws `NOT_DUE` */
+    /** Always sets a reference, because a card refund without one would be left to a till's card terminal. @throws `NOT_DUE` */
     payBack: ({ refundId, reference = key.name }: ApiInput<'createRefund'>) =>
       selling.paidByShop(by, { ...step, shop: key.name, refundId, reference }).catch((error: unknown) => {
         throw isRefusal(error, 'ORDER_IS') ? apiError('NOT_DUE') : error

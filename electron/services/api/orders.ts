@@ -61,7 +61,10 @@ async function orderHold(
     .order
 }
 
-/** A reservation expires no later than the start of its first event or, if that event has started, the end of its sale. */
+/**
+ * A reservation expires no later than the start of its first event. If that event has already started, the limit is the
+ * time when its sales close.
+ */
 function reservedUntil(
   { replica, clock }: Unattended,
   tickets: { eventId: string }[],

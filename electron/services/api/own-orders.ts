@@ -6,7 +6,7 @@ import { locksIn } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, readOrders } from '../orders'
 
-/** The names of the keys that own this order: the one that created it and the one that paid for it. */
+/** The names of the API keys that own this order: the key that created it and the key that paid for it. */
 export const shopsOf = ({ seller, steps = [] }: Order): string[] =>
   [seller, ...steps.filter(({ action }) => isAction(action, 'sale')).map(({ by }) => by)].flatMap(
     actor => keyNameOf(actor) ?? [],
@@ -16,8 +16,8 @@ export const maySee = (key: ApiKey, shops: readonly string[]): boolean =>
   key.task === 'read-sales' || shops.includes(key.name)
 
 /**
- * Returns the order if this key may see it.
- * @param isCustomers decides access to an order that was created by others
+ * Returns the order if this API key is allowed to see it.
+ * @param isCustomers determines access to an order that this key did not create
  * @throws Refusal `LOCKED_AFTER_RESTORE` for an order that is missing or out of date
  */
 export async function orderFor(

@@ -53,7 +53,7 @@ interface ApiOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clo
 export function createApi(options: ApiOptions) {
   const { replica, clock } = options
   // Use the unattended terminal's audit log to avoid blocking the cashier. The terminal is cached, because the final
-  // counts are written after the till has started to close.
+  // counts are written after the till has started to shut down.
   let terminal: Unattended | undefined
   const auditLog = async () => {
     terminal ??= await options.unattended()
@@ -64,7 +64,7 @@ export function createApi(options: ApiOptions) {
   const channels = createChannels(options)
   const orderLists = createOrderLists(options)
   return {
-    /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys may be stale ones from a backup */
+    /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys might be out of date because they came from a backup */
     keyWith(secret: string): ApiKey {
       if (options.recovery.isUnderWay.state()) throw apiError('RECOVERING')
       const key = keyWithSecret(replica.state, secret)

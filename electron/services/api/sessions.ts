@@ -6,7 +6,7 @@ import { keyspace, passwordMark, rememberedForMs } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 
-/** Customers who are signed in through an API client. A session works at every till, but only with the key that opened it. */
+/** Customers who are signed in through an API client. A session works at every till, but only with the API key that opened it. */
 export interface ApiSessions {
   open(key: ApiKey, username: string): Promise<{ customerId: string; session: string; until: string }>
   /** @throws Refusal `NOT_SIGNED_IN`, including after the customer is erased or merged, or their password changes */

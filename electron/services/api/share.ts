@@ -26,13 +26,16 @@ interface Unpaid {
 const placesAt = (eventId: string, all: readonly Unpaid[]): number =>
   all.flatMap(({ lines }) => lines).filter(line => line.eventId === eventId).length
 
-/** A key's holds are serialised per till. Concurrent calls at different tills can each take the last of the share. */
+/**
+ * An API key's holds are processed one at a time on each till. Concurrent calls at different tills can each take the last
+ * places in the key's share.
+ */
 export function createShares(options: Uses<'connection' | 'replica'>): WithinShare {
   const { replica } = options
   const reservations = followReservations(options)
   const turns = new Map<string, BulkheadPolicy>()
 
-  /** The events where a request would exceed the key's share. A hold can always shrink, and `take` refuses unknown events. */
+  /** The events for which a request would exceed the key's share. A hold can always shrink, and `take` refuses unknown events. */
   function overrun(key: ApiKey, { holdId, tickets }: HoldRequest, all: readonly Unpaid[]) {
     return [...new Set(tickets.map(ticket => ticket.eventId))].flatMap(eventId => {
       const wanted = tickets
@@ -57,7 +60,8 @@ export function createShares(options: Uses<'connection' | 'replica'>): WithinSha
     let unpaid: readonly Unpaid[] = [...baskets, ...((await reservations()).get(key.name) ?? [])]
     const without = (gone: readonly Unpaid[]) =>
       unpaid.filter(({ orderId }) => !gone.some(order => order.orderId === orderId))
-    // Uncollected reservations must not block the shop permanently. Release them only if that makes enough room.
+    // Uncollected reservations must not block the shop permanently. Release them, but only if doing so frees enough
+    // places.
     const overdue = overrun(key, request, unpaid).length > 0 ? await selling.overdue.noShows() : []
     for (const order of overrun(key, request, without(overdue)).length === 0 ? overdue : []) {
       const own = unpaid.filter(({ orderId }) => orderId === order.orderId)

@@ -15,7 +15,7 @@ import { collectCode, ensureCollectSecret } from '../orders'
 const withoutGiftCode = <Money extends Payment | Refund>(money: Money) =>
   money.method === 'gift' ? { ...money, reference: undefined } : money
 
-/** An order as this key may see it. */
+/** The view of an order that this API key is allowed to see. */
 export async function shownOrder(
   reader: Uses<'connection' | 'replica'>,
   key: ApiKey,

@@ -19,7 +19,7 @@ export function situationOf(state: ReplicaState, order: Order, eventId?: string)
   return keptLines(order).some(isMeant) ? undefined : 'no-tickets'
 }
 
-/** Adds the situation to a step's error, if it explains the error. */
+/** Adds the situation to a step's error, if the situation explains the error. */
 export function explained(error: unknown, situation: ApiSituation | undefined): unknown {
   if (isRefusal(error, 'APPROVAL_NEEDED')) return new Refusal('APPROVAL_NEEDED', { situation })
   return isRefusal(error, 'ORDER_IS') ? new Refusal('ORDER_IS', { ...error.data, situation }) : error
@@ -27,7 +27,7 @@ export function explained(error: unknown, situation: ApiSituation | undefined): 
 
 const holdsRemembered = 10_000
 
-/** A cancellation leaves no trace of the holds it releases, so each till remembers the events of the holds it created. */
+/** Cancelling an event leaves no trace of the holds that it releases, so each till remembers which events its holds were for. */
 export function createHeldEvents({ replica }: Uses<'replica'>) {
   const events = new Map<string, string[]>()
   return {

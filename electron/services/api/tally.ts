@@ -6,7 +6,10 @@ import { instantOf } from '../../platform/clock'
 import type { AuditLog } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
 
-/** Reads are recorded in batches. One record per read would outgrow the sales records within days, and would need a quorum. */
+/**
+ * Reads are recorded in batches. With one record per read, these records would outgrow the sales records within days, and
+ * every read would need a quorum.
+ */
 const writeEveryMs = 5 * 60_000
 /** How long a closing till waits for the cluster to accept the final counts. */
 const lastWriteMs = 2_000

@@ -56,7 +56,7 @@ export function customerOf({ state: { customer } }: Visit) {
   return customer
 }
 
-/** Shows the updated record on the customer's page, if they are still there. */
+/** Shows the updated record on the customer's page, if the customer is still signed in. */
 export function showProfile(visit: Visit, changed: Profile): CustomerProfile {
   const { customer } = visit.state
   const profile = shownProfile(changed)
@@ -101,7 +101,7 @@ export function admit(
   return shownProfile(profile)
 }
 
-/** Lets a customer manage their own account. No method takes a username; it always comes from the visit. */
+/** Lets a customer manage their own account. No method takes a username, because it always comes from the visit. */
 export function createAccounts(parts: KioskDependencies, visit: Visit) {
   const { accounts, customers, notifications } = parts
   const me = () => customerOf(visit).username

@@ -23,7 +23,7 @@ const fulfils = (line: TicketLine, want: PlaceSelection) =>
   line.priceType === want.priceType &&
   (want.pick === 'any' || (want.pick === 'slot' && isSamePlace(line, want)))
 
-/** The tickets in a basket beyond those wanted. Undefined if the basket is missing a wanted ticket. */
+/** The tickets in a basket that are no longer wanted. Undefined if the basket is missing a wanted ticket. */
 function surplusOf(
   lines: readonly TicketLine[],
   wanted: readonly PlaceSelection[],
@@ -67,7 +67,7 @@ export async function openBaskets(
     const { basket } = visit.state
     if (!basket) return
     await selling.release(basket.basketId).catch((error: unknown) => {
-      // Someone else has it now.
+      // Someone else has the basket now.
       if (!isRefusal(error)) throw error
     })
     visit.set({ basket: undefined })
@@ -82,7 +82,7 @@ export async function openBaskets(
     const surplus = held && surplusOf(held.lines, wanted)
     if (!surplus) limits.toHold(visit, wanted)
     const { basketId, orderId } = before ?? { basketId: newId(), orderId: newId() }
-    // Record it first, so that concurrent requests count against the limit together.
+    // Record the basket first, so that concurrent requests count against the limit together.
     holding.add(visit)
     visit.set({ basket: { basketId, orderId, wanted } })
     try {

@@ -21,7 +21,10 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
   const byCode = (codes: string[]) =>
     slowed(parts, visit, { of: 'code', counts: 'refused' }, () => orderByCode(parts, codes))
 
-  /** Order numbers are sequential, so trying many card digits for one order, or the same digits for many, is throttled. */
+  /**
+   * Order numbers are sequential, so guesses are throttled: both many card digits for one order, and the same digits for
+   * many orders.
+   */
   function byCard(number: string, lastFour: string) {
     const guess = { of: 'card', counts: 'refused' } as const
     return slowed(parts, visit, { ...guess, about: 'of any order' }, () =>
@@ -39,7 +42,8 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
 
   return {
     choose: ({ wanted }: Input<'audience', 'choose'>) =>
-      // Use a new id each time, because identical requests with a different one in between are separate calls.
+      // Use a new id each time, because two identical requests are separate calls if a different request came between
+      // them.
       visit.inTurn(newId(), async () => {
         const { baskets } = await shop()
         await baskets.choose(visit, wanted)

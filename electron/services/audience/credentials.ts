@@ -21,7 +21,7 @@ export function createCredentials(parts: KioskDependencies, visit: Visit) {
     register: ({ operationId, ...person }: Input<'audience', 'register'>) =>
       visit.inTurn(`register ${operationId}`, () =>
         slowed(parts, visit, { counts: 'all', of: 'register' }, async () => {
-          // Derived, so that a retry does not create a second customer and a page cannot choose the username.
+          // The username is derived, so that a retry does not create a second customer and a page cannot choose the name.
           const username = v5(operationId, v5.URL)
           await accounts.register({ username }, { username, ...person })
           return enter(username, person.password)

@@ -8,8 +8,8 @@ import type { KioskDependencies } from './parts'
 import type { Origin, Visit } from './visit'
 
 /**
- * The till's devices that a page can use; a page on the network can use none. A real card terminal takes payments only if
- * there is also a printer. A simulated one takes no money, so it may leave printing to the counter.
+ * The till's devices that a page can use. A page on the network cannot use any. A real card terminal takes payments only
+ * if there is also a printer. A simulated terminal takes no money, so printing can be left to the counter.
  */
 export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'>, { at }: Origin) {
   const till = at === 'foyer' ? replica.state.terminals.get(terminalId) : undefined

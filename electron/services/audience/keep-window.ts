@@ -6,8 +6,8 @@ import type { KioskDependencies } from './parts'
 import type { KioskService } from './service'
 
 /**
- * Loads the kiosk on the first request from a page. Even without a page, kiosk sales left unfinished by an earlier run
- * are resolved immediately, and reservations expire on time.
+ * Loads the kiosk on the first request from a page. Even if no page is open, any kiosk sales that an earlier run left
+ * unfinished are resolved immediately, and reservations expire on time.
  */
 export function keepWindow(till: Omit<KioskDependencies, 'pauses'>): () => Promise<KioskService> {
   const { replica, terminalId, clock, signal, log } = till

@@ -28,7 +28,7 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
   const failed = (err: unknown) =>
     log.warn({ 'event.action': 'pickup-not-ended', err }, 'could not note that an order was handed out')
 
-  /** Pickups that the kiosk has given up on, and those of a kiosk that has crashed. */
+  /** Pickups that the kiosk has given up on, or that belong to a kiosk that has crashed. */
   const leftNow = (): KioskCollection[] =>
     [...replica.state.pickups.values()].filter(
       ({ why, terminalId }) => why || !replica.state.presences.has(hostOf(replica.state, terminalId)),

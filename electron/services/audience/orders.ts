@@ -11,7 +11,7 @@ import { fateOf } from './fate'
 import type { KioskDependencies } from './parts'
 import { sellerOf } from './seller'
 
-/** A reservation without an invoice, a deposit or goods. All others must be handled at the counter. */
+/** A reservation without an invoice, a deposit or goods. All other reservations must be handled at the counter. */
 export const isPlainReservation = (order: Order): boolean =>
   order.status === 'reserved' && !order.invoice && !order.goods && depositedMinor(order) === 0
 
@@ -34,7 +34,7 @@ async function withNumber(
   typed: string,
 ): Promise<Order | undefined> {
   const number = typed.toUpperCase()
-  // Any other text would search the customers' names.
+  // Accept only order numbers, because any other text would be matched against customers' names.
   if (!/^T\d{2,4}-\d{6,9}$/.test(number)) return undefined
   const { rows, missing = [] } = await orders.find({ of: { by: 'text', text: number } })
   const row = rows.find(one => one.number === number)

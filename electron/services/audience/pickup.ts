@@ -55,9 +55,9 @@ export async function settle(
 }
 
 /**
- * Finishes a pickup that was interrupted by a crash or a failure. Nothing more is charged or printed. The card outcome is
- * booked, and an order that was or may have been paid is referred to the counter.
- * @param operationId the step that was meant to pay a reservation. Steps from earlier runs are settled at start-up.
+ * Finishes a pickup that was interrupted by a crash or a failure. Nothing more is charged or printed. The outcome of the
+ * card payment is booked, and the order is referred to the counter if it was or might have been paid.
+ * @param operationId the step that was meant to pay for a reservation. Steps from earlier runs are settled at start-up.
  * @throws ClusterFailure
  */
 export async function clearUp(
@@ -73,7 +73,7 @@ export async function clearUp(
   if (order && card?.askedAt === terminal.terminalId)
     order = await settle(terminal, order, card, await parts.cardTerminal.lastWord(card.paymentId)).catch(
       (error: unknown) => {
-        // A supervisor got there first.
+        // A supervisor has already dealt with the order.
         if (!isRefusal(error, 'ORDER_IS')) throw error
         return readOrder(parts.connection, orderId)
       },

@@ -23,7 +23,7 @@ export function requireListed({ replica, clock }: Uses<'replica' | 'clock'>, eve
 export function createProgramme(parts: Uses<'replica' | 'clock'>) {
   const { replica, clock } = parts
   const charges = () => venueCharges(replica.state)
-  /** All visits get the same row after a sale, so its available places are searched only once. A free event has no price. */
+  /** After a sale, all visits get the same row, so the search for available places runs only once. A free event has no price. */
   const prices = new WeakMap<EventSummary, number | undefined>()
   const fromMinorOf = (row: EventSummary) => {
     if (!prices.has(row))

@@ -23,7 +23,7 @@ async function mail(parts: KioskDependencies, order: Order, occasion: string): P
   const { orderId } = order
   const address = sendsMail(parts) && (await addressOfOrder(parts, order))
   if (!address) throw new Refusal('NO_MAIL_ADDRESS', {})
-  // Derived, so that a page cannot choose a step's id.
+  // The id is derived, so that a page cannot choose it.
   await sendOrder(parts, sellerOf(parts), { orderId, operationId: v5(`${orderId} ${occasion}`, v5.URL) })
   return readableAddress(address)
 }
@@ -51,7 +51,7 @@ function withDoorCodes({ paper }: KioskDependencies, order: Order, shown: Custom
   return { ...shown, lines }
 }
 
-/** A customer's orders and tickets. @param own reads the orders that the visit's customer may see */
+/** A customer's orders and tickets. @param readOrders reads the orders that the visit's customer is allowed to see */
 export function createPurchases(parts: KioskDependencies, visit: Visit, readOrders: () => Promise<Order[]>) {
   function purchase(order: Order) {
     const shown = shownOrder(parts, order)

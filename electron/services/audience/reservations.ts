@@ -17,7 +17,10 @@ interface KioskReservation {
 /** The current reservations made through this kiosk. */
 export interface Reservations {
   note(order: Order, names: readonly string[]): void
-  /** Resolves a reservation with an unknown outcome as soon as the cluster is reachable, and records it if it succeeded. */
+  /**
+   * For a reservation whose outcome is unknown, checks as soon as the cluster is reachable, and records the reservation
+   * if it was made.
+   */
   findOut(orderId: string, names: readonly string[]): void
   placesOf(names: readonly string[]): number
   placesAt(eventId: string): number
@@ -28,7 +31,7 @@ const readAtOnce = 32
 
 /**
  * Finds the kiosk's reservations and releases each when it expires. Counter reservations stay until their places are
- * needed, but kiosk ones would pile up and make the venue look full.
+ * needed, but kiosk reservations would pile up and make the venue look full.
  */
 export async function keepReservations(
   parts: KioskDependencies,
@@ -42,7 +45,7 @@ export async function keepReservations(
     kept.delete(key)
   }
 
-  /** Stops tracking an order that has ended or that staff have taken over, and releases one that has expired. */
+  /** Stops tracking an order if it has ended or staff have taken it over. Releases the order if it has expired. */
   async function look(key: string, isDue: boolean) {
     const { orderId, reservedUntil } = kept.get(key)?.order ?? {}
     if (!orderId || !reservedUntil) return

@@ -56,7 +56,7 @@ export function createAudience(parts: KioskDependencies) {
     signOut(parts, visit)
     await stopPaying(visit)
     await visit.atLast(async () => {
-      // A sign-in may have been under way.
+      // A sign-in might have been in progress.
       signOut(parts, visit)
       visit.stranger = newId()
       visit.last = undefined

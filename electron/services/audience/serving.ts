@@ -30,10 +30,10 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
   const { replica, paper, clock, signal, log } = parts
   const { selling } = terminal
   let isBusy = false
-  /** Orders whose last attempt is still being cleaned up. A new attempt would be mistaken for part of it. */
+  /** Orders whose last attempt is still being cleaned up. A new attempt would be mistaken for part of the last one. */
   const clearing = new Set<string>()
 
-  /** Checks the devices, then takes payment for the order returned by `begin` and prints it. */
+  /** Checks the devices, then takes payment for the order returned by `begin` and prints its tickets. */
   async function serve(visit: Visit, sale: KioskSaleRef, dueMinor: number, begin: () => Promise<Order>) {
     const { pays, prints } = devicesAt(parts, visit.origin)
     if (dueMinor > 0 && !pays) throw new Refusal('WINDOW_CANNOT', { why: 'no-card-terminal' })
@@ -111,7 +111,7 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
       .finally(() => clearing.delete(orderId))
   }
 
-  /** Free tickets have a payment too, because it carries their receipt's number. */
+  /** Even free tickets have a payment, because the payment holds the receipt number. */
   const byCard = (amountMinor: number) => [{ method: 'card' as const, amountMinor }]
 
   function isOnSale({ lines }: Order): boolean {

@@ -19,7 +19,7 @@ interface VisitState {
 /** A page with more pending calls than this is not a real customer. */
 const waitingAtMost = 20
 
-/** How long a customer's own phone stays signed in while idle. It covers the time from the morning until the doors open. */
+/** How long a customer's own phone stays signed in while idle. This is enough to last from morning until the doors open. */
 export const phoneIdleMs = 12 * 3_600_000
 
 /** The core's state for one customer. Its operations run one at a time. */
@@ -48,7 +48,7 @@ export class Visit {
     this.told.set({ ...this.state, ...change })
   }
 
-  /** The address that the visit started from or, in the foyer, the id of the customer's turn at the screen. */
+  /** The network address that the visit started from. In the foyer, this is an id for the customer's turn at the screen. */
   get device(): string {
     return this.origin.at === 'network' ? this.origin.address : this.stranger
   }

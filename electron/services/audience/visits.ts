@@ -12,7 +12,7 @@ interface Attended {
   visit: Visit
   connections: Set<AbortSignal>
   ending: AbortController
-  /** The secret that a phone uses to reconnect. Without one, the visit ends with its connection. */
+  /** The secret that a phone uses to reconnect. Without a secret, the visit ends when its connection closes. */
   key?: string
 }
 
@@ -94,7 +94,7 @@ export function createVisits(
     all: all as ReadonlySet<Visit>,
     of: (origin: Origin, closed: AbortSignal): Visit => attended(origin, closed).visit,
 
-    /** Attaches a phone's connection to this visit, if it is still active. @returns the key of the resulting visit */
+    /** Attaches a phone's connection to the visit with this key, if it is still active. @returns the resulting visit's key */
     rejoin(origin: Origin, closed: AbortSignal, key = ''): string | undefined {
       if (origin.at === 'foyer') return undefined
       const own = attended(origin, closed)

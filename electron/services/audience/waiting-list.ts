@@ -44,7 +44,7 @@ export function createWaitingList(parts: KioskDependencies, visit: Visit) {
     const limit = audienceRulesOf(replica.state).reservedAtMost
     if (count > limit) throw new Refusal('TOO_MANY_PLACES', { of: 'guest', limit })
     const inventory = replica.state.inventories.get(eventId)
-    // Once the doors are open, offers go only to customers a cashier has seen in the foyer.
+    // Once the doors are open, offers go only to customers whom a cashier has seen in the foyer.
     if (!inventory?.event || doorsMs(inventory.event.value) <= clock.now())
       throw new Refusal('WAITING_REFUSED', { reason: 'no-ticket' })
     // Otherwise the waiting list would reserve available places, bypassing the kiosk's limits.

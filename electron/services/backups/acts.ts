@@ -62,7 +62,7 @@ export interface BackupRunOptions {
 
 type BackupFindings = NonNullable<Backup['found']>
 
-/** Each backup operation is written to the audit trail. They throw BackupFailure, LocalClusterFailure and ClusterFailure. */
+/** Each backup operation is recorded in the audit trail. Operations throw BackupFailure, LocalClusterFailure and ClusterFailure. */
 export function createActs(options: ActsOptions) {
   const { connection, replica, auditLog, terminalId, clock, log, binary, dataDir, home } = options
   const { patienceMs = 15_000, checkWithinMs = 20 * 60_000 + usualWay.restsAtMostMs } = options
@@ -87,7 +87,7 @@ export function createActs(options: ActsOptions) {
     // When an older backup is checked, a user is waiting to restore it.
     const beside = isNew ? connection.access : undefined
     const toCheck = { path, binary: await binary(path), namespace, credentials, isNew, beside }
-    // A hanging disk blocks the reader, and later backups would queue behind this one.
+    // A hung disk blocks the reader, and later backups would queue behind this one.
     const late = AbortSignal.timeout(checkWithinMs)
     return checkBackupAside(toCheck, log, AbortSignal.any([signal, late])).catch((error: unknown) => {
       throw late.aborted ? new BackupFailure('silent', coded.backup.tooSlow(path)) : error
@@ -151,8 +151,8 @@ export function createActs(options: ActsOptions) {
 
     /**
      * Replaces the cluster with a backup. The cluster's old data is kept.
-     * @returns `prepared` for another venue's backup. This terminal must never see that venue, so the caller restarts it,
-     * and the cluster is replaced then.
+     * @returns `prepared` if the backup is from another venue. This terminal must never see that venue, so the caller
+     * restarts the terminal, and the cluster is replaced during the restart.
      */
     async restore(way: BackupRunOptions, wanted: ToRestore): Promise<'replaced' | 'prepared'> {
       const { signal, onStep } = way
@@ -160,8 +160,8 @@ export function createActs(options: ActsOptions) {
       const { takenAt, name } = backup
       const isForeign = isAnotherVenue(checked.house, marksIn(replica))
       // Back up first, so that a mistaken restore can be undone. If the cluster is down, only its old data is kept. When
-      // switching venues, use the data folder, because the other venue does not know this one's backup folder. A venue
-      // without staff has nothing to back up.
+      // switching venues, back up to the data folder, because the other venue does not know this venue's backup folder. A
+      // venue without staff has nothing to back up.
       if (by !== undefined)
         await save(
           isForeign ? { ...way, folder: join(dataDir, 'backups'), mountPoint: undefined } : way,
@@ -224,7 +224,7 @@ export function createActs(options: ActsOptions) {
       return 'replaced'
     },
 
-    /** Records the restore in the restored cluster, even if the restoring process was killed before it could. */
+    /** Records the restore in the restored cluster, even if the process that ran it was killed before doing so. */
     finishRestore: (signal: AbortSignal): Promise<void> =>
       untilAnswered(() => tellRestored(dataDir, auditLog, terminalId), { signal }),
   }

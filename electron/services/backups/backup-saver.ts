@@ -1,5 +1,5 @@
 /**
- * Writes one backup and exits. This is a separate process because a hanging disk blocks the writing thread, and the
+ * Writes one backup and exits. This is a separate process because a hung disk blocks the thread that writes to it. The
  * application has only four threads for all its files, including the sales journal.
  */
 
@@ -35,7 +35,7 @@ async function save({ folder, mountPoint, name, taker, access, patienceMs }: Bac
       await requireRoom(folder, 2 * (last?.bytes ?? 0))
       const cluster: Pick<Connection, 'snapshot'> = {
         async *snapshot() {
-          // Each attempt has opened its file by now, so none can write to the wrong disk.
+          // By now every attempt has opened its file, so no attempt can write to the wrong disk.
           await requireMounted(mountPoint)
           forCluster()
           for await (const part of connection.snapshot()) {

@@ -142,7 +142,7 @@ it('backs up, restores while another till is connected, and lists what each till
   expect(await readdir(String(restored.aside))).toContain('node-1')
 
   await stateWith(clerk, ({ lostSales }) => lostSales.length >= 3)
-  // Cashiers see the lost sales and which till to wait for, since the places it sold appear available.
+  // Cashiers see the lost sales and which till to wait for, since the places that the till sold appear to be available.
   const told = await missingWith(clerk, ({ sales, tills }) => sales.length === 3 && tills.length === 1)
   expect(told.tills).toEqual([{ terminalId: 'T03', name: 'T03' }])
   expect(await checksOf(clerk)).toMatchObject({
@@ -219,7 +219,7 @@ it('restores only when no other till is changing the cluster, and blocks others 
   await expect(chief.rescue.restore({ folder, name })).rejects.toMatchObject(busy('T02', 'add-member'))
   await clerk.cluster.callOff({})
 
-  // The turn is released shortly after the wait ends.
+  // The lock on cluster tasks is released shortly after the wait ends.
   await expect
     .poll(() => chief.rescue.restore({ folder, name }).then(() => 'begun', String), soon)
     .toBe('begun')
@@ -231,7 +231,7 @@ it('restores only when no other till is changing the cluster, and blocks others 
   ).toMatchObject({
     by: 'chief',
   })
-  // The turn that was stored in the backup also expires soon.
+  // The lock on cluster tasks that was stored in the backup also expires soon.
   await expect
     .poll(() => clerk.cluster.begin({ task: 'compact' }).then(() => 'begun', String), soon)
     .toBe('begun')

@@ -11,14 +11,15 @@ const readThrough =
   'require("node:fs").createReadStream(process.argv[1],{highWaterMark:2**20}).on("data",()=>process.stdout.write("."))'
 
 /**
- * Probes a folder from a child process. A lost network disk hangs instead of failing, and would block one of the four
- * threads that write all files here, including the sales journal. Only a hang is reported, no other error.
+ * Probes a folder from a child process. A disconnected network disk hangs instead of failing. In this process, that would
+ * block one of the four threads that write all files, including the sales journal. Only a hang is reported; other errors
+ * are ignored.
  * @throws BackupFailure `silent`
  */
 export const requireAnswer = (folder: string): Promise<void> => askAside(lookInside, folder)
 
 /**
- * Probes a file in the same way before it is read. This also puts the file in the system's cache.
+ * Like `requireAnswer`, for a file that is about to be read. This also puts the file in the system's cache.
  * @throws BackupFailure `silent`
  */
 export const requireReadable = (path: string, patienceMs?: number): Promise<void> =>

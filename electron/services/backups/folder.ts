@@ -54,7 +54,7 @@ export async function listBackups(folder: string): Promise<Backup[]> {
     throw fileFailure(folder, error)
   })
   const backups: Backup[] = []
-  // One at a time: in parallel, a hanging disk would block every file thread, and with them the journal.
+  // Read the files one at a time. Otherwise a hung disk would block every file I/O thread, and so the journal too.
   for (const name of names) {
     const named = readName(name)
     const file = named && (await backupFileIn(folder, name))
@@ -108,7 +108,7 @@ export async function removeBackup(folder: string, name: string): Promise<void> 
   }
 }
 
-/** Creates the folder but not its parents: the path of an unmounted disk would be created on the local disk. */
+/** Creates the folder but not its parents. Otherwise a path on an unmounted disk would be created on the local disk. */
 export async function openFolder(folder: string, taker: Taker): Promise<void> {
   try {
     await mkdir(folder, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {

@@ -37,8 +37,8 @@ export const backupsCapability = capability({
       health,
       startAgain,
       venue: terminal.welcome,
-      // Backups of a computer's own nodes share one folder, so that the previous venue's backup is still listed after
-      // switching venues.
+      // All backups of a computer's own nodes share one folder, so that the previous venue's backup is still listed after
+      // a switch to another venue.
       defaultFolder: join(home.nodes ? dataDir : terminal.ownDir, 'backups'),
       binary: data => obtainEtcd({ cacheDir: defaultCacheDir(), data, log: terminal.log }),
     })

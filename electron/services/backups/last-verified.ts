@@ -9,7 +9,7 @@ const key = setting.key()
 export const lastVerified = (backup: Parameters<typeof setting.encode>[0]): Op =>
   put(key, setting.encode(backup))
 
-/** @param own this venue's backups in the folder, newest first */
+/** @param backups this venue's backups in the folder, newest first */
 export function lastVerifiedIn(folder: string, backups: readonly Backup[]) {
   const last = backups.find(({ found }) => found?.violations === 0)
   if (!last?.found) return undefined
@@ -19,8 +19,9 @@ export function lastVerifiedIn(folder: string, backups: readonly Backup[]) {
 }
 
 /**
- * Announces a verified backup to every till, unless the cluster already records one at least as recent. A manually
- * restored cluster has no record of the backup it came from, because a backup is recorded after its snapshot is taken.
+ * Announces a verified backup to every till, unless the cluster already records a backup that is at least as recent. A
+ * manually restored cluster has no record of the backup that it came from, because a backup is recorded after its
+ * snapshot is taken.
  * @throws ClusterFailure
  */
 export async function tellLastVerified(

@@ -126,7 +126,7 @@ async function carryOut(
 const decided = ({ kv, lost: { keepsPlaces: _until, ...lost } }: LostRecord, settled: LostSale['settled']) =>
   put(kv.key, keyspace.lost.encode({ ...lost, settled }))
 
-/** Reads a lost-sale record and, if it is still unresolved, everything missing from its order. */
+/** Reads a lost-sale record. If the record is still unresolved, also reads everything that is missing from its order. */
 async function found(options: LostSalesOptions, step: Input<'backups', 'settleLost'>) {
   const kv = await options.connection.get(keyspace.lost.key(step.terminalId, step.lostId))
   if (!kv) throw new Refusal('NOT_FOUND', { what: 'lost sale', id: step.lostId })

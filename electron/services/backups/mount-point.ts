@@ -1,4 +1,7 @@
-/** A mount point can outlast its unplugged drive. Files written there look like backups, but are on the computer's own disk. */
+/**
+ * A mount point can remain after its drive is unplugged. Files written to it look like backups, but are on the computer's
+ * own disk.
+ */
 
 import { realpath, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -22,7 +25,7 @@ export async function mountPointOf(folder: string): Promise<string> {
 export const isOwnDisk = async (mountPoint: string, dataDir: string): Promise<boolean> =>
   mountPoint === '/' || (await stat(mountPoint)).dev === (await stat(dataDir)).dev
 
-/** @throws BackupFailure `missing` if no drive is mounted there any more */
+/** @throws BackupFailure `missing` if a drive is no longer mounted at `mountPoint` */
 export async function requireMounted(mountPoint: string | undefined): Promise<void> {
   if (mountPoint === undefined || (await isMountPoint(mountPoint).catch(() => false))) return
   throw new BackupFailure('missing', coded.backup.disconnected(mountPoint))

@@ -26,7 +26,7 @@ export async function ownerIdOf(connection: Connection, replica: Replica): Promi
 
 const writing = (ownerId: string): Op => put(setting.key(), setting.encode({ ownerId }))
 
-/** Keeps the venue's id after a restore, since the backup may predate the id. Another venue's backup keeps its own id. */
+/** Keeps the venue's id after a restore, since the backup might predate the id. A backup from another venue keeps its own id. */
 export function ownerStays(replica: Replica, backup: BackupFile): Op[] {
   const ownerId = knownOwnerId(replica)
   return ownerId === undefined || (backup.ownerId ?? ownerId) !== ownerId ? [] : [writing(ownerId)]

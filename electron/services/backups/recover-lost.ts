@@ -22,9 +22,9 @@ interface RecoverOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
 const pauseForEachMs = 200
 
 /**
- * Determines what blocks the recovery of each lost sale and step, and rechecks whenever that may have changed. After a
- * rescue or a journal replay, it recovers those that are not blocked. Every till does this for all tills, and the first
- * one wins.
+ * Determines what blocks the recovery of each lost sale and step, and checks again whenever that might have changed.
+ * After a rescue or a journal replay, recovers those that are not blocked. Every till does this for the sales of all
+ * tills, and the first to succeed wins.
  */
 export function recoverLost(options: RecoverOptions): BackgroundJob {
   const { connection, replica, bringBack, onReview, log } = options

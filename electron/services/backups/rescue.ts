@@ -28,7 +28,7 @@ import {
 import { previewOf } from './restoring/preview'
 import { decryptInto } from './stick/encrypted-file'
 
-/** The steps of a guided restore. All throw the refusal `RESCUE_FAILED`. */
+/** The steps of a guided restore. Each can throw the refusal `RESCUE_FAILED`. */
 export interface Restorer {
   /** The backups at a path, newest first. Defaults to the till's backup folder. */
   backups(path: string | undefined): Promise<BackupFolderListing>
@@ -102,7 +102,7 @@ export function createRescue(options: RescueOptions): Rescue {
     )
   const checkChosen = checkingOnce(check)
 
-  /** @returns whether the node's data is good enough to start with. */
+  /** @returns whether the node's data is good enough to start a node from */
   const copyNode = async (name: string, path: string): Promise<boolean> => {
     try {
       await snapshotNode(nodeDataPath(join(dataDir, 'etcd', name)), path, {
@@ -119,7 +119,7 @@ export function createRescue(options: RescueOptions): Rescue {
     }
   }
 
-  /** Prepares the data that replaces the nodes at the terminal's next start. */
+  /** Prepares the data that will replace the nodes' data when the terminal next starts. */
   const prepare = async (
     { path, name, takenAt, revision }: RescueSource,
     restoreId?: string,

@@ -16,7 +16,7 @@ const owedRecord = restoredCluster.partial({ terminalId: true, by: true })
 /** The step that records a restore. It is kept in the data folder until it is written to the cluster. */
 const owedStep = z.object({
   operationId: id,
-  /** Up to 0.10.0, this was part of the writes. */
+  /** Up to 0.10.0, this record was one of the writes in `success`. */
   restored: owedRecord.optional(),
   success: z.array(z.object({ op: z.literal('put'), key: z.string(), value: z.string() })),
   entry: z.object({
@@ -51,8 +51,8 @@ export function restoredStep(
 }
 
 /**
- * Keeps a till's current record instead of the backup's, so that a new till never gets the number of a till that is off,
- * and a revoked key stays revoked.
+ * Keeps a till's current record instead of the one in the backup. This stops a new till from getting the number of a till
+ * that is off, and ensures that a revoked key stays revoked.
  */
 export const asTheyAre = (till: StoredTerminal): Op =>
   put(keyspace.terminal.key(till.terminalId), keyspace.terminal.encode(till))

@@ -5,7 +5,7 @@
 const kept = { last: 24, days: 14, weeks: 8 }
 
 const hourMs = 60 * 60_000
-/** How far back the retained backups go if a venue takes at least one every week. */
+/** How far back the retained backups go, provided that the venue takes at least one backup a week. */
 export const keptForMs = kept.weeks * 7 * 24 * hourMs
 /** No backup is taken this soon after start-up, so that the cashier can start selling. */
 const openedMs = 15 * 60_000
@@ -55,7 +55,10 @@ export function dueAt(startedAt: number, lastAt: number | undefined, dayOf: Back
 /** Long enough for the tills to replay their last sales. */
 const recoveredMs = 2 * 60_000
 
-/** After a failover, one computer holds the only copy of the data, and the latest backups may be lost with the failed one. */
+/**
+ * After a failover, one computer holds the only copy of the data. The latest backups might have been lost with the
+ * computer that failed.
+ */
 export const dueAfterTakeOver = (
   startedAt: number,
   lastAt: number | undefined,

@@ -53,9 +53,9 @@ export interface Backups
   readonly missing: ObservableState<MissingSales>
   /** Takes the backups that are due. */
   readonly schedule: BackgroundJob
-  /** Recovers lost sales and steps, and determines why the rest cannot be recovered. */
+  /** Recovers lost sales and steps where possible, and otherwise determines what prevents their recovery. */
   readonly recovering: BackgroundJob
-  /** Takes and verifies a backup. Also resolves on failure; the state then has the reason. */
+  /** Takes and verifies a backup. Resolves even on failure, in which case the state holds the reason. */
   backUp(by: string): Promise<void>
   /** @param by undefined in a venue without staff. @throws Refusal `NOT_OWN_CLUSTER` */
   restorerFor(by: string | undefined): Restorer
@@ -112,11 +112,12 @@ export function createBackups(
   const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
   const nextAt = () => {
     if (!backsUpUnasked() && wanted === undefined) return undefined
-    // Ignore backups that a wrong clock dated in the future: they would delay the next backup until then.
+    // Ignore backups that are dated in the future because of a wrong clock. They would delay the next backup until that
+    // date.
     const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
-    // Retake a backup whose verification was interrupted, but not one that failed verification: repeated bad backups
-    // would rotate out the good ones.
+    // Retake a backup if its verification was interrupted, but not if it failed. Repeated bad backups would push the good
+    // ones out of the rotation.
     const last = lastOwn && (lastOwn.found || problem || task) ? Date.parse(lastOwn.takenAt) : undefined
     const restored = settingOf(replica.state, 'restored')
     let due = dueAt(startedAt, last, dayOf)
@@ -161,7 +162,7 @@ export function createBackups(
   }
   const { set: setState, ...told } = toldState(describe())
   const tell = () => setState(describe())
-  /** Where the drive with the chosen folder was last seen. */
+  /** Where the drive that holds the chosen folder was last mounted. */
   const mountPoint = async () => {
     const known = await options.backupDrive.read()
     return known?.folder === wanted ? known?.mountPoint : undefined
@@ -249,7 +250,7 @@ export function createBackups(
       }
       task = undefined
       if (problem?.reason === 'silent') tell()
-      // If the drive is missing, report that rather than the backup error it caused.
+      // If the drive is missing, report that instead of the resulting backup error.
       else await look().catch(kind === 'backup' && problem ? fail : tell)
     })
   const backUp = (by: string) => inTurn('backup', by, async way => void (await acts.backUp(way, dayOf)))
@@ -275,7 +276,7 @@ export function createBackups(
       else if (!task) await announce()
     },
   })
-  /** Runs in the background: a restored cluster may still lack a quorum, or space. */
+  /** Runs in the background, because a restored cluster might not have a quorum or free space yet. */
   const finishRestore = () =>
     void acts.finishRestore(closing.signal).catch((error: unknown) => {
       if (!closing.signal.aborted)
@@ -286,8 +287,8 @@ export function createBackups(
     })
   if (home.nodes || home.nodeAgent) finishRestore()
   look().catch(fail)
-  // Remove any copy of the venue left by a verification that a power cut interrupted. If this fails, the next
-  // verification retries.
+  // Remove any copy of the venue that was left behind when a power cut interrupted a verification. If this fails, the
+  // next verification tries again.
   removeLeftCopies().catch(() => {})
 
   const find = (name: string): Backup => {

@@ -7,7 +7,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { editRecord } from '../../terminal/edit-record'
 import { type CancellationDependencies, readEvent } from './parts'
 
-/* Ticks on the telephone list. A tick applies only to the change that the customer was told about. */
+/* The check marks on the telephone list. Each applies only to the change that the customer was told about. */
 
 const newsOf = ({ cancellation, start }: Event) => (cancellation ? 'cancelled' : start)
 

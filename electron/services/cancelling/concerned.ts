@@ -37,7 +37,10 @@ import { type CancellationDependencies, readEvent } from './parts'
 /** Search results expire after this time, because a recovery may have restored orders. */
 const searchLastsMs = 10 * 60_000
 
-/** For each order, when the email about an event's cancellation or new date is sent. `Infinity` if it may never be sent. */
+/**
+ * For each order, the time at which the email about the event's cancellation or new date is sent. `Infinity` if the email
+ * might never be sent.
+ */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
 export function createConcerned(
@@ -115,7 +118,7 @@ export function createConcerned(
   }
 }
 
-/** The orders already admitted on the night of the cancelled performance. These customers were informed at the venue. */
+/** The orders whose customers were admitted on the night of the cancelled performance, and so were told at the venue. */
 async function orderIdsPresent({ connection }: CancellationDependencies, event: Event): Promise<Set<string>> {
   const night = event.cancellation ? event.start : event.postponement && event.rescheduled?.from
   if (!night) return new Set()
@@ -228,7 +231,10 @@ function rowOf(
   }
 }
 
-/** A refund sent by a bank or shop, or returned to the original gift card, does not mean that the customer has been informed. */
+/**
+ * A refund does not mean that the customer has been informed if a bank or shop sent it, or if it went to the original
+ * gift card.
+ */
 const wasPaidAtWindow = (refund: Refund): boolean =>
   refund.status !== 'due' &&
   isSomething(refund) &&

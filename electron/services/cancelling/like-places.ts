@@ -13,7 +13,7 @@ export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
     ticketTypes.get(line.ticketType)
   )?.value
 
-/** An imported ticket may have a price type that no performance has. In that case, fall back to the first one. */
+/** An imported ticket can have a price type that no performance has. In that case, fall back to the first price type. */
 export function likePriceType(inventory: EventInventory, line: TicketLine): string {
   const { prices = [] } = likeType(inventory, line) ?? {}
   return (

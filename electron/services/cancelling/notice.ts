@@ -7,8 +7,8 @@ const noticeMs = 3 * 3_600_000
 export const nightMs = 6 * 3_600_000
 
 /**
- * Whether a notice sent at `atMs` reaches a customer before every start time they might expect. After a postponement,
- * that includes the old start time until that night is over.
+ * Whether a notice sent at `atMs` reaches a customer before every start time that they might expect. After a
+ * postponement, the old start time also counts, until that night is over.
  */
 export function isToldInTime(
   { start, rescheduled }: Pick<Event, 'start' | 'rescheduled'>,

@@ -41,7 +41,10 @@ export async function checkDate(
   }
 }
 
-/** Postpones the event, then the reservations and holds that would expire on its old date. A retry finishes the work. */
+/**
+ * Postpones the event, and then extends the reservations and holds that would expire on its old date. If this is
+ * interrupted, a retry finishes the work.
+ */
 export async function postpone(
   parts: CancellationDependencies,
   by: Approved,
@@ -52,7 +55,10 @@ export async function postpone(
   return event
 }
 
-/** Moves reservation and hold deadlines tied to the old start `from` to the same offset from the new start. Idempotent. */
+/**
+ * Moves the deadlines of reservations and holds that are tied to the old start time, `from`. Each keeps its offset from
+ * the start. Idempotent.
+ */
 export async function shiftDeadlines(
   parts: CancellationDependencies,
   by: Approved,

@@ -108,7 +108,7 @@ export async function rebook(
     const named = { customerName: nameOn(order)?.slice(0, 80), customerPhone: order.customerPhone }
     if (!named.customerName && !named.customerPhone)
       return (await selling.commit(by, { ...guest, payments: creditIn(credited, lostIn, costsMinor) })).order
-    // Only an order that starts as a reservation stores a name and can be found by it.
+    // An order stores a name, and can be found by that name, only if it starts as a reservation.
     const until = new Date(salesEndMs(to.event)).toISOString()
     return await collected((await selling.reserve(by, { ...guest, ...named, until })).order, credited)
   } catch (error) {
@@ -118,7 +118,7 @@ export async function rebook(
   }
 }
 
-/** The order from an earlier attempt. If there is none, a tombstone ensures that the attempt can never commit. */
+/** The order from an earlier attempt. If there is no such order, a tombstone ensures that the attempt can never commit. */
 async function madeOrGivenUp(
   { connection, selling }: CancellationDependencies,
   orderId: string,

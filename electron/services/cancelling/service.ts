@@ -9,7 +9,7 @@ import { type CancellationDependencies, readEvent } from './parts'
 import { checkDate, postpone } from './postponing'
 import { otherDates, rebook } from './rebooking'
 
-/** Called with the rebooked order and the order it replaces. May be called more than once for the same pair. */
+/** Called with the rebooked order and the order that it replaces. Can be called more than once for the same pair. */
 export type AfterRebooking = (by: Approved, made: { orderId: string; earlierId: string }) => Promise<void>
 
 export interface Cancelling extends Service<'cancelling', ProcedureName<'cancelling'>, Approved> {

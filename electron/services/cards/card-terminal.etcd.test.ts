@@ -160,7 +160,7 @@ it('keeps a refund due if the terminal did not make it, until the cashier marks 
   await till.page.cardTerminal.charge(card)
   await say(card, 'refund-due')
   await till.page.orders.paidBack({ orderId: card.orderId, operationId: newId() })
-  // It may already have been refunded manually, so nothing is sent to the terminal until the cashier confirms.
+  // The card might already have been refunded manually, so nothing is sent to the terminal until the cashier confirms.
   const asked = await deskThat(desk => desk.owed.length > 0)
   device.plan('cancels')
   await till.page.cardTerminal.giveBack({ taskId: asked.owed[0]?.taskId ?? '' })
@@ -208,7 +208,7 @@ it('owes a card refund recorded just before a crash exactly once, but none from 
   await undo(given)
   await deskThat(desk => desk.given !== undefined && !desk.running)
 
-  // Reset the journal to its state after a crash just after the refund was recorded.
+  // Reset the journal as if the till had crashed just after recording the refund.
   const journal = join(till.dataDir, 'cards.ndjson')
   const beforeCrash = await readFile(journal)
   const presented = device.nextCard()

@@ -9,7 +9,7 @@ import type { CardJournalEntry } from './journal'
 const againMs = 2_000
 
 /**
- * Stores each end of day among these tasks exactly once, with its audit record. Waits if the cluster is unreachable.
+ * Stores each end-of-day task in this list exactly once, with its audit record. Waits if the cluster is unreachable.
  * @param signal aborts the wait
  */
 export async function recordDays(

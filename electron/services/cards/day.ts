@@ -1,21 +1,21 @@
 import type { CardOutcome } from '#shared/cards/card-terminal'
 import { type CardJournalEntry, isDone } from './journal'
 
-/** The tasks that the terminal has completed since its last end of day. */
+/** The tasks that the terminal has completed since its last end-of-day run. */
 function openDay(entries: readonly CardJournalEntry[]): CardJournalEntry[] {
   const done = entries.filter(isDone)
   return done.slice(done.findLastIndex(({ task }) => task.does === 'close-day') + 1)
 }
 
-/** The total that the till has charged through the terminal since the last end of day, net of refunds. */
+/** The total that the till has charged through the terminal since the last end-of-day run, net of refunds. */
 export const openDayMinor = (entries: readonly CardJournalEntry[]): number =>
   openDay(entries).reduce((sum, { task }) => sum + (task.does === 'charge' ? 1 : -1) * task.amountMinor, 0)
 
-/** The time of the terminal's last charge or refund since its last end of day, if any. */
+/** The time of the terminal's last charge or refund since its last end-of-day run, if any. */
 export const lastMovedAt = (entries: readonly CardJournalEntry[]): number | undefined =>
   openDay(entries).at(-1)?.at
 
-/** The reference of a charge that can be reversed: one for the same order and amount since the last end of day. */
+/** The reference of a reversible charge: one made for the same order and amount since the last end-of-day run. */
 export function reversible(
   entries: readonly CardJournalEntry[],
   { order, task: back }: CardJournalEntry,

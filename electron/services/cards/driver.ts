@@ -3,14 +3,14 @@ import type { CardOutcome, CardStatus, NotDone } from '#shared/cards/card-termin
 /** A request to a card terminal. */
 export interface Task {
   does: 'charge' | 'give-back' | 'close-day'
-  /** 0 for the end of day. */
+  /** 0 for an end-of-day task. */
   amountMinor: number
   currency: string
-  /** The reference of a charge that the terminal may reverse, instead of making a refund. */
+  /** The reference of a charge that the terminal can reverse instead of making a refund. */
   reverses?: string | undefined
 }
 
-/** A terminal's state just before a task. The driver can later use it to determine whether the task was carried out. */
+/** A terminal's state just before a task. The driver can use it later to determine whether the task was carried out. */
 export interface CardTraceMark {
   deviceId: string
   /** The number of the terminal's last transaction, if it reports one. */
@@ -30,7 +30,7 @@ export interface TaskListener extends CardListener {
   beginning(mark: CardTraceMark): Promise<void>
 }
 
-/** The terminal did not respond, but may have carried out the task. It can be queried later. */
+/** The terminal did not respond, but might have carried out the task. The outcome can be queried later. */
 export const noAnswer = { is: 'no-answer' } as const
 export type CardResponse = CardOutcome | typeof noAnswer
 

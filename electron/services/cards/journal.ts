@@ -13,13 +13,13 @@ export interface CardJournalEntry {
   order?: { orderId: string; number: string }
   /** Epoch milliseconds of the last change. */
   at: number
-  /** Set from just before the task is sent until the terminal reports the outcome. */
+  /** Set just before the task is sent, and cleared when the terminal reports the outcome. */
   sentAfter?: CardTraceMark | undefined
   /** The outcome of the last attempt. */
   outcome?: CardOutcome | undefined
   /** For a refund: the cashier confirmed that the card was refunded manually. */
   isByHand?: boolean
-  /** For the end of day: the till's own total for the day, the business day of its last payment, and the user closing it. */
+  /** For an end-of-day task: the till's own total, the business day of its last payment, and the user who closes the day. */
   closes?: { tillMinor: number; day: string; by: string }
 }
 

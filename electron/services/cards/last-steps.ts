@@ -7,7 +7,7 @@ import type { Uses } from '../../terminal/uses'
 import { orderIdIn, readOrder } from '../orders'
 import { keptMs } from './journal'
 
-/** A card is refunded within moments of the step. Only a step whose response was lost can be followed by many records. */
+/** A card is normally refunded within moments of the step. Many records can follow only if the step's response was lost. */
 const recordsRead = 200
 
 /** This till's most recent audit records since it switched to its current type of card device. */
@@ -30,7 +30,7 @@ export async function* stepsIn(
   }
 }
 
-/** The unconfirmed card refunds that the steps in these records made due. */
+/** The unconfirmed card refunds that became due through the steps in these records. */
 export async function unconfirmedIn(...asked: Parameters<typeof stepsIn>): Promise<RefundByHand[]> {
   const refunds: RefundByHand[] = []
   for await (const { order, operationId, action } of stepsIn(...asked)) {

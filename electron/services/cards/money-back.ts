@@ -30,7 +30,7 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
       // A refund that was due is paid by a later step, and has that step's timestamp.
       (refund.dueSince ? refund.at === own?.at : refund.operationId === operationId),
   )
-  // A payment does not record which step refunded it, so the step is only certain for the order's first refund.
+  // A payment does not record which step refunded it, so the step is known only for the order's first refund.
   const payments = own && paysBack.length === 1 ? order.payments : []
   return [
     ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
@@ -41,7 +41,7 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
 export const paysBack = ({ steps = [] }: Order, operationId: string): boolean =>
   steps.some(step => step.operationId === operationId && isAction(step.action, 'paid-back'))
 
-/** A newly opened page is shown the terminal's last refund for this long. */
+/** How long the terminal's last refund is still shown to newly opened pages. */
 const recentMs = 5 * 60_000
 
 /** The outstanding card refunds, and the one just completed. */

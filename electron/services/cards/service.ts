@@ -29,12 +29,12 @@ import { zvtDriver } from './zvt'
 export interface CardTerminal
   extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
   readonly desk: Feed<CardDesk, CardDesk>
-  /** The outcome of a charge. A task is written to disk before it is sent, so an unrecorded task charged nothing. */
+  /** The outcome of a charge. A task is written to disk before it is sent, so if there is no record, nothing was charged. */
   lastWord(paymentId: string): Promise<CardOutcome>
   /** Sends a step's card refunds to the terminal in the background. */
   after(done: DoneStep): void
   /**
-   * Handles work left unfinished by a crash: shows refunds as due, and records any end of day. Call it after the
+   * Handles work left unfinished by a crash: shows refunds as due, and records any end-of-day run. Call this after the
    * interrupted steps are settled. @throws ClusterFailure
    */
   recover(): Promise<void>
@@ -43,7 +43,7 @@ export interface CardTerminal
 
 export interface CardTerminalOptions extends TerminalParts {
   dataDir: string
-  /** Prints a receipt on the till's printer. @returns whether it printed */
+  /** Prints a receipt on the till's printer. @returns whether the receipt was printed */
   print(lines: readonly string[]): Promise<boolean>
 }
 
@@ -125,11 +125,11 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     await owing.disowned(order)
     if (!operationId || isUnattended || !settings()) return
     const taskIds = await owing.booked(order, operationId)
-    // A cashier who records a refund as paid may already have made it manually, so leave the decision to them.
+    // A cashier who records a refund as paid might already have refunded the card manually, so let the cashier decide.
     if (!paysBack(order, operationId)) for (const taskId of taskIds) await giveBack(taskId)
   }
 
-  /** An end of day run the next morning belongs to the evening whose payments it submits. */
+  /** If the day is closed the next morning, the run still belongs to the evening whose payments it submits. */
   function closedBy({ username }: Actor) {
     const entries = journal.all()
     const movedAt = lastMovedAt(entries)

@@ -30,7 +30,7 @@ const unknown = { is: 'unknown' } as const
 
 /**
  * Runs a card terminal's tasks one at a time, each at most once. A task is written to disk before it is sent. A terminal
- * only reports its last transaction, so nothing is sent while the previous task is unanswered.
+ * reports only its last transaction, so nothing is sent until the previous task's outcome is known.
  */
 export function createTasks(options: TasksOptions) {
   const { journal, driver, pausesMs, closing, onReceipt, onChange, onDone } = options
@@ -61,7 +61,10 @@ export function createTasks(options: TasksOptions) {
     return outcome
   }
 
-  /** Queries the terminal about the unanswered task, now and after each pause. @returns whether no unanswered task remains */
+  /**
+   * Queries the terminal about the unanswered task, immediately and after each pause.
+   * @returns true if no unanswered task remains
+   */
   async function findOut(pauses: readonly number[]): Promise<boolean> {
     const open = journal.all().find(({ sentAfter }) => sentAfter)
     if (!open?.sentAfter) return true
@@ -123,7 +126,7 @@ export function createTasks(options: TasksOptions) {
   }
 }
 
-/** The reason a new task cannot be sent to a terminal that has not reported on its last one. */
+/** Why a new task cannot be sent to a terminal that has not reported the outcome of its last task. */
 async function whyNot(terminal: Driver, { task }: CardTaskRequest): Promise<CardOutcome> {
   const answer = await terminal.signOn(task.currency)
   return answer.is === 'ready' ? { is: 'not-done', why: 'busy' } : answer

@@ -15,7 +15,7 @@ function roleIn({ way }: Topology, { role }: VenueComputer) {
 }
 
 function troubleOf({ keepsData, isOn, isInDrill, node }: VenueComputer): ComputerProblem | undefined {
-  // A till that stores no cluster data may be switched on and off freely.
+  // It is fine to switch a till on and off if it stores no cluster data.
   if (!isOn) return keepsData ? 'node-silent' : undefined
   if (isInDrill) return 'drill'
   return node === 'lost' || node === 'failing' ? 'node-failed' : undefined
@@ -37,7 +37,7 @@ export class ComputerChanges {
     const gone = [...this.#known].filter(([id]) => !computers.some(one => one.id === id))
     for (const [id] of gone) this.#known.delete(id)
     const shutOut = gone.map(([, { name }]): Happened => ({ is: 'shut-out', node: name }))
-    // The other computers refuse to talk to a revoked or cloned one, so do not report them as faulty.
+    // The other computers refuse to talk to a revoked or cloned computer, so it must not report them as faulty.
     if (topology.stop?.is === 'shut-out' || topology.stop?.is === 'clone') return shutOut
     return [...shutOut, ...computers.flatMap(one => [...this.#changesOf(topology, one, now)])]
   }
@@ -68,8 +68,8 @@ export class ComputerChanges {
 }
 
 /**
- * Whether a node event adds anything to the computer events. A till polls only the voting nodes, and one may miss a poll
- * during an election, so node events do not reliably show which joined, left or became unreachable.
+ * Whether a node event adds anything to the computer events. A till polls only the voting nodes, and a node can miss a
+ * poll during an election. Node events therefore do not reliably show which nodes joined, left or became unreachable.
  */
 export const addsToComputers = ({ is }: Happened, { way }: Topology): boolean =>
   is === 'leader'

@@ -35,7 +35,7 @@ export class Diary {
   #options: DiaryOptions
   #startedAt: string
   #events: readonly ClusterEvent[] = []
-  /** Writes run one at a time, so that a hung disk blocks only one. */
+  /** Writes run one at a time, so that a hung disk blocks only one write. */
   #saved: Promise<void>
   #quotaBytes: number | undefined
   #stop = () => {}
@@ -61,7 +61,7 @@ export class Diary {
     this.#save()
   }
 
-  /** Inserts a late-discovered event in date order, unless it is already recorded or predates the diary. */
+  /** Inserts an event that was discovered late, in date order. Skips it if it is already recorded or predates the diary. */
   noteOnce(event: Happened & { at: string }): void {
     this.#saved = this.#saved.then(() => {
       const place = this.#events.findIndex(({ at }) => at <= event.at)
@@ -80,7 +80,7 @@ export class Diary {
     })
   }
 
-  /** Records that the store is full or has space again, unless already recorded. An outage may span a restart. */
+  /** Records that the store is full or has space again, unless this is already recorded. An outage can span a restart. */
   noteFull(isFull: boolean, at: string): void {
     this.#saved = this.#saved.then(() => {
       const last = this.#events.find(({ is }) => is === 'store-full' || is === 'store-has-room')

@@ -16,7 +16,7 @@ export interface ClusterSnapshot {
   isLeaving?: boolean | undefined
 }
 
-/** A node may respond before its name is known, or be listed as a member before the till has its endpoint. */
+/** A node can respond before its name is known. It can also be listed as a member before the till has its endpoint. */
 const isSame = (one: ClusterNode, other: ClusterNode): boolean =>
   one.endpoint && other.endpoint ? one.endpoint === other.endpoint : one.name === other.name
 
@@ -73,7 +73,7 @@ export class Changes {
       ...picture.nodes.flatMap(node => {
         const own = before.nodes.find(other => isSame(other, node))
         if (!own) return [this.#joined(node)]
-        // A node without an endpoint was not polled, which does not make it unreachable.
+        // A node without an endpoint was not polled, so it does not count as unreachable.
         const isBack = node.answers && this.#since.has(node.name)
         return own.endpoint === node.endpoint || isBack ? this.#node(own, node, now, pausing) : []
       }),
@@ -88,7 +88,7 @@ export class Changes {
 
   #quorum(before: ClusterSnapshot, after: ClusterSnapshot, now: number): Happened[] {
     const [was, is] = [before.quorum === 'lost', after.quorum === 'lost']
-    // On a full store, sales have already stopped and do not resume when the nodes return.
+    // If the store is full, sales have already stopped, and they do not resume when the nodes return.
     if (was === is || (this.#isFull && !this.#since.has('quorum'))) return []
     return is
       ? [this.#begun('quorum', now, { is: 'quorum-lost', closedTill: after.closedTill })]
@@ -120,7 +120,7 @@ export class Changes {
     }
     if (!before.answers && after.answers && !this.#paused.has(node))
       happened.push(this.#over(node, now, { is: 'node-back', node }))
-    // An unreachable node reports no findings, so compare them once it responds again.
+    // An unreachable node reports no findings, so wait until it responds again before comparing them.
     if (!after.answers) return happened
     const known = this.#findings.get(node) ?? []
     const own = after.findings.filter(isOwn)

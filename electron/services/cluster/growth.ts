@@ -6,14 +6,14 @@ export interface Filling {
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
-/** Over a shorter time, recent deletions would affect the figure more than daily sales. */
+/** The minimum observation period. Over a shorter period, recent deletions would affect the figure more than daily sales. */
 const seenAtLeastMs = hourMs
 const keptMs = 7 * dayMs
 const apartMs = hourMs / 4
 /** A smaller drop is normal; a larger one means that space was reclaimed. */
 const roomMadeShare = 0.2
 
-/** @returns the samples to keep, including this one if a sample is due; the same list if nothing changed. */
+/** @returns the samples to keep, including `now` if a new sample is due. If nothing changed, this is the same list. */
 export function withFilling(before: readonly Filling[], now: Filling): readonly Filling[] {
   const last = before.at(-1)
   if (last && now.at - last.at < apartMs && now.at >= last.at) return before

@@ -5,7 +5,7 @@ import { expectOthers, nodeNamed } from './seen-nodes'
 import { startCommand } from './start-command'
 import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
-/** Long enough for someone to walk to that computer. */
+/** Long enough for someone to walk to the other computer and start the node. */
 const startedWithinMs = 30 * 60_000
 
 /**

@@ -28,7 +28,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterT
     expectOthers(health, name)
     return nodesHere()
   }
-  /** Otherwise the next poll would show the node as unreachable, with no step to explain why. */
+  /** Refresh now, or the next poll would show the node as unreachable, with no step to explain why. */
   const onLeft = () => health.refresh()
 
   switch (task.task) {

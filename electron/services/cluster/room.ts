@@ -4,7 +4,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import type { Uses } from '../../terminal/uses'
 import { quotaAt } from './larger-quota'
 
-/** A write copies the pages that it changes, so with less free space the next writes would raise the alarm again. */
+/** A write copies the pages that it changes. With less free space than this, the next writes would raise the alarm again. */
 const leastRoomBytes = 2 * 1024 ** 2
 
 /** Queries the nodes directly, because the health page's data may be several seconds old. */
@@ -32,8 +32,9 @@ export const saysFull = (nodes: readonly MonitoredNode[]): boolean =>
   nodes.some(({ status }) => status?.answers && status.alarms?.includes('NOSPACE'))
 
 /**
- * Re-enables writes on a full cluster if it has space, because etcd's alarm survives a restart with a larger quota.
- * @returns whether it has space
+ * Re-enables writes if a full cluster has space again. etcd's alarm stays raised even after a restart with a larger
+ * quota.
+ * @returns whether the cluster has space
  */
 export async function resumeIfRoom(connection: Connection): Promise<boolean> {
   if (!hasRoom(await spaceNow(connection))) return false

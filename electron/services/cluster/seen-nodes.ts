@@ -19,7 +19,7 @@ export function nodeNamed(health: HealthWatch, name: string): MonitoredNode {
 }
 
 /**
- * Checks that the other nodes have a quorum without this one. `counted` indicates whether it remains a member.
+ * Checks that the other nodes have a quorum without this one. `counted` says whether this node remains a member.
  * @throws Refusal `QUORUM_AT_RISK`, `NOT_FOUND`
  */
 export function expectOthers(health: HealthWatch, name: string, counted: 'still' | 'no-more' = 'still') {

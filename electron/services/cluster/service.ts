@@ -129,7 +129,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     if (limitBytes) diary.noteLimit(limitBytes)
     const { last, lately } = confirmations
     const { phase, since = at } = options.status?.() ?? {}
-    // A till reports the `selling` phase even before its first write, so wait for one.
+    // A till reports the `selling` phase even before its first write, so wait for that write.
     if (phase === 'full' || (phase === 'selling' && last)) diary.noteFull(phase === 'full', since)
     const { lastVerified, nextAt, problem, stick } = options.backups()
     return {

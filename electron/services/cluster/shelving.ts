@@ -16,7 +16,7 @@ import { slowestClockMs } from '../../terminal/venue-clock'
 const dayMs = 86_400_000
 /** An event is shelved this long after it ends. The seat search looks back half as far. */
 export const shelvedAfterMs = 60 * dayMs
-/** The number of user records that may be written before the shelf's staff list is refreshed. */
+/** How many user records can be written before the shelf's staff list is refreshed. */
 export const usersUnshelved = 500
 
 const { config, claim, user } = keyspace
@@ -63,8 +63,8 @@ function shelvedEvents(
 }
 
 /**
- * Updates `config:shelf` if that changes what is read at start-up. Any till may try, and only one succeeds. A 0.10.0 till
- * would not maintain the shelf, so a venue with such a till has none.
+ * Updates `config:shelf` if the update would change what is read at start-up. Any till can try, but only one succeeds. A
+ * venue with a 0.10.0 till has no shelf, because that till would not maintain it.
  * @returns false if the replica was stale and the call must be retried
  */
 export async function shelve(
@@ -90,7 +90,7 @@ export async function shelve(
   const nowMs = slowestClockMs(state.presences, clockMs)
   const next = shelfFor(state, nowMs)
   const isSame = isDeepStrictEqual(shelvedEvents(state, shelf, nowMs), shelvedEvents(state, next, nowMs))
-  // The username of an erased person must not remain here.
+  // An erased person's username must not remain on the shelf.
   const hasLeft = shelf?.users.usernames.some(name => !next.users.usernames.includes(name))
   return (isSame && !users.more && !hasLeft) || write(put(key, config.shelf.encode(next)))
 }

@@ -11,7 +11,7 @@ const lookAtDiskEveryMs = 10_000
 export interface SpaceOptions {
   /** Where this application's nodes store their data; undefined if it does not run the nodes. */
   dataDir: string | undefined
-  /** The application starts the nodes, so a stopped node that has outgrown its quota restarts with a larger one. */
+  /** Whether the application starts the nodes. If so, a stopped node that has outgrown its quota restarts with a larger one. */
   growsAtStart?: boolean
   /** Usage samples from before this start-up. */
   fillings: PersistedValue<readonly Filling[]>

@@ -28,15 +28,15 @@ export interface ClusterTasks {
   /** Stops waiting for a node to be started manually. */
   callOff(): void
   /**
-   * Replaces nodes that lost their data, and cleans up after a resize that the application's exit interrupted. Does
-   * nothing if this application does not run the nodes.
+   * Replaces nodes that lost their data, and cleans up after a resize that was interrupted when the application exited.
+   * Does nothing if this application does not run the nodes.
    * @throws Refusal `CLUSTER_BUSY`
    * @throws ClusterFailure, LocalClusterFailure
    */
   clearLeftovers(): Promise<void>
 }
 
-/** Runs cluster tasks, one at a time in the whole venue, and records each in the audit trail. */
+/** Runs cluster tasks and records each in the audit trail. Only one task runs at a time across the venue. */
 export function createTasks(options: TaskOptions): ClusterTasks {
   const { clock, log, terminalId } = options
   let callOff = () => {}
@@ -111,7 +111,7 @@ export function createTasks(options: TaskOptions): ClusterTasks {
 }
 
 /**
- * Checks a task and returns its work, without starting it.
+ * Validates a task and returns the function that runs it.
  * @throws Refusal `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS`
  */
 async function workOf(task: ClusterTask, options: WorkOptions): Promise<ClusterTaskRunner> {

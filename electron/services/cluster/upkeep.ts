@@ -12,7 +12,7 @@ import { hasRoom, saysFull, spaceNow } from './room'
 import { nodeNamed, untilAnswers } from './seen-nodes'
 import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
-/** A node that is still deleting reports a smaller size within this time. */
+/** If a node is still deleting revisions, its reported size shrinks within this time. */
 const deletesWithinMs = 500
 /** A till attempts its next write within this time. */
 const writesWithinMs = 5_000
@@ -91,7 +91,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
         const enlarge = enlargeQuota(options)
         let after: typeof before | undefined
         let notRaised: NotRaised | undefined
-        // Sales have stopped, so try a restart of a few seconds before the other steps, which can take minutes.
+        // Sales have stopped, so try a restart first. It takes seconds, whereas the other steps can take minutes.
         if (saysFull(health.nodes) && hasRoom(before) === false)
           try {
             after = await spaceAfter(enlarge)
@@ -104,7 +104,7 @@ export function upkeep(task: Upkeep, options: WorkOptions): ClusterTaskRunner {
         if (hasRoom(after) === false) throw notRaised ?? new MessageError(whyStillFull[options.home.runBy]())
         await disarm(step, calledOff)
         await health.refresh()
-        // Otherwise the page would show "finished" next to "full".
+        // Wait for the status to change, or the page would show "finished" next to "full".
         const giveUpAt = performance.now() + writesWithinMs
         while (options.status?.().phase === 'full' && performance.now() < giveUpAt) await pause(50)
         const { fileBytes, usedBytes, quotaBytes } = after

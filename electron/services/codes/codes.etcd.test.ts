@@ -16,7 +16,7 @@ let codes: Codes
 const manager = { username: 'mira', name: 'Mira', role: 'manager' as const }
 const isSigned = () => false
 const half = { name: 'Half', discount: { kind: 'percentage' as const, basisPoints: 5_000 } }
-/** A request to create a voucher, or to edit one starting from the `seen` settings. */
+/** A request that creates a voucher, or edits one whose previous settings are `seen`. */
 const said = (code: string, wanted: VoucherSettings, seen?: VoucherSettings) => ({
   operationId: newId(),
   code,

@@ -9,6 +9,6 @@ export const isBlank = (gift: StoredGift, currency: string): boolean =>
   gift.balanceMinor === 0 &&
   gift.currency === currency
 
-/** Whether the card's code may be sold or issued again. A card blocked by a previous system may be in a stranger's hands. */
+/** Whether the card's code can be sold or issued again. A card blocked by a previous system might be in a stranger's hands. */
 export const isReusable = (gift: StoredGift, currency: string): boolean =>
   isBlank(gift, currency) && !gift.brought

@@ -13,7 +13,7 @@ export interface RecogniseOptions {
   isLocked?(kind: 'gift' | 'voucher', code: string): boolean
 }
 
-/** The first reading of a scan that is a ticket, a gift card or a voucher of this venue. */
+/** Returns the first interpretation of a scan that matches one of this venue's tickets, gift cards or vouchers. */
 export async function recognise(
   { connection, isSigned, isLocked }: RecogniseOptions,
   readings: readonly string[],

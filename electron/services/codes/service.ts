@@ -12,8 +12,8 @@ import { type RecogniseOptions, recognise } from './recognise'
 import { allCodes, type CodeKind, storedCode } from './stored-code'
 
 /**
- * Management of vouchers and gift cards; the selling service redeems them. A step retried with the same `operationId` is
- * idempotent and returns the current record.
+ * Manages vouchers and gift cards, which the selling service redeems. Retrying with the same `operationId` changes
+ * nothing and returns the current record.
  */
 export type Codes = Service<'codes'>
 
@@ -130,7 +130,7 @@ function allOf({ name, discount, maxUses, from, until, eventIds }: VoucherSettin
 }
 
 /**
- * @returns a comparison that fails if any code has been created since.
+ * @returns a comparison that fails if any code is created after this check.
  * @throws Refusal `CODE_TAKEN` if an existing code differs only in case or hyphens
  */
 async function unused(connection: Connection, kind: CodeKind, wanted: string): Promise<Compare[]> {

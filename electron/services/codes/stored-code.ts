@@ -16,7 +16,7 @@ export async function allCodes(connection: Connection, kind: CodeKind) {
 
 /**
  * Finds the stored form of a voucher or gift card code, ignoring case, spaces and hyphens. Earlier releases issued codes
- * that differ only in these; such codes need an exact match.
+ * that differ only in those respects, and such codes need an exact match.
  * @returns `typed` if no code is found
  */
 export async function storedCode(connection: Connection, kind: CodeKind, typed: string): Promise<string> {

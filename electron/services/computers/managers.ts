@@ -29,7 +29,7 @@ export function rememberingManagers({ connection, replica }: Uses<'connection' |
   }
 }
 
-/** Needs no cluster. A till with no saved managers accepts any password, because it could otherwise never be repaired. */
+/** Works without the cluster. A till with no saved managers accepts any password, because it could otherwise never be repaired. */
 export function checkingManagers(kept: Managers, clock: Clock) {
   const pauses = createSignInPauses(clock)
   return async ({ username, password }: { username: string; password: string }): Promise<void> => {

@@ -6,7 +6,7 @@ import type { ReplicaState } from '../../data/replica'
 
 export type ReplicaTills = Pick<ReplicaState, 'terminals' | 'presences'>
 
-/** The venue information available to a till without a node agent. */
+/** The venue information that is available to a till that has no node agent. */
 export interface ComputerContext {
   runBy: RunBy
   canSell: boolean
@@ -28,7 +28,8 @@ export function topologyOf(
   at: ComputerContext,
 ): Topology {
   if (shared) {
-    // If the node agent does not list a till of this release, its access was revoked and its presence is about to expire.
+    // If the node agent does not list a till running this release, the till's access has been revoked and its presence is
+    // about to expire.
     const isApart = ({ id, isOn }: VenueComputer) =>
       isOn &&
       (tills?.presences.get(id)?.level ?? 0) < formatVersions.changes &&

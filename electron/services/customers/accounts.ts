@@ -24,8 +24,8 @@ import {
 /** Customer account creation and sign-in. */
 export interface CustomerAccounts extends Service<'customers', 'create'> {
   /**
-   * The username of the customer with this email address; their record is not changed. If there is none, creates a
-   * customer as `guest.username`. Never matches an account that has not confirmed the address.
+   * Returns the username of the customer with this email address, leaving their record unchanged. If there is no such
+   * customer, creates one named `guest.username`. Never matches an account that has not confirmed the address.
    */
   forGuest(by: Actor, guest: NewCustomer & { email: string }): Promise<string>
   /**
@@ -113,7 +113,8 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
       : undefined
     const fits = await passwords.fits(login.toLowerCase(), account?.user.passwordHash, password)
     if (!account || !fits) throw new Refusal('SIGN_IN_FAILED', {})
-    // Anyone can register under a customer's name, so a duplicate's password does not authenticate that customer.
+    // Anyone can register under a customer's name, so a merged duplicate's password must not give access to the
+    // customer's account.
     if (account.user.mergedInto !== undefined) throw new Refusal('ACCOUNT_MERGED', {})
     if (account.user.state !== 'active') throw new Refusal('ACCOUNT_DISABLED', {})
     const { username, passwordHash } = account.user

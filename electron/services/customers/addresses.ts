@@ -17,7 +17,7 @@ export async function ownerOf(
   return kv ? keyspace.email.read(kv).username : (await directory()).withEmail(email)
 }
 
-/** @throws Refusal `EMAIL_TAKEN` if a record other than that of `username` has the address */
+/** @throws Refusal `EMAIL_TAKEN` if the address belongs to anyone other than `username` */
 export async function requireFree(
   parts: CustomerDependencies,
   email: string | undefined,

@@ -34,7 +34,7 @@ export async function consenting(
   return { recipients }
 }
 
-/** A customer's record and its duplicates. Empty if any is unreadable, because it may contain an opt-out. */
+/** A customer's record and its duplicates. Empty if any record is unreadable, because that record might contain an opt-out. */
 function recordsIn(users: ReadonlyMap<string, User>, user: User): User[] {
   const all = new Set([user])
   for (const { doubles = [] } of all)

@@ -27,7 +27,7 @@ type ContactInput = Record<'name' | 'email' | 'phone', string>
 
 const doublesShown = 3
 
-/** This terminal's local copy of the customer list. Hashes are discarded on reading. */
+/** This terminal's local copy of the customer list. Hashes are discarded as the records are read. */
 export interface Directory {
   /** Resolves when all customers have been read. */
   readonly ready: Promise<void>
@@ -108,7 +108,7 @@ export function openDirectory({ connection, log }: { connection: Connection; log
         (digits !== '' && text.endsWith(digits) && isSamePhone(phone, person.phone)),
     )
     const words = wordsOf(name)
-    // Splitting every name would be slow. Similar names share a word, so filter on the first letters of each word first.
+    // Splitting every name would be slow. Similar names share a word, so pre-filter by the start of each word.
     const beginnings = words.map(word => ` ${word.slice(0, 2)}`)
     const named = matching(
       ({ person, text }) =>
@@ -158,8 +158,8 @@ export function openDirectory({ connection, log }: { connection: Connection; log
 }
 
 /**
- * Names that begin with the typed text come first and unconfirmed accounts last, with each group sorted by name. A single
- * letter matches thousands, so only the best are kept.
+ * Sorts names that begin with the typed text first and unconfirmed accounts last, then each group by name. A single
+ * letter matches thousands of customers, so only the best matches are kept.
  */
 function best(entries: Iterable<DirectoryEntry>, typed: string, limit: number): DirectoryEntry[] {
   const first = ` ${typedWords(typed)[0]?.[0]}`

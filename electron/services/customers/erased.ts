@@ -79,7 +79,7 @@ export async function eraseDoubles(
   return all
 }
 
-/** An erasure that is recovered late misses any data acquired since the restore. This erases that data too. */
+/** Erases data added since the restore, which an erasure that is recovered late would otherwise miss. */
 export async function finishErasures(connection: Connection, { moment, usernames, orderIds }: Erased) {
   const { purchase, email } = keyspace
   const all = new Set(orderIds)

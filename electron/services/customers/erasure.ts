@@ -39,7 +39,7 @@ import {
   without,
 } from './records'
 
-/** A customer's rights to see their data, and to have them deleted. */
+/** A customer's rights to see their data and to have it deleted. */
 export type Rights = Service<'customerRecords', 'exportOf' | 'erasureOf' | 'erase'>
 
 export async function momentOf({
@@ -90,9 +90,9 @@ function nothingLeft({ at }: RetentionCheck): Erasure {
 }
 
 /**
- * The same person may have reserved under their name or number without using their record, but so may a namesake. A
- * different number therefore overrides a name match, and an order that is open or has upcoming tickets keeps both name
- * and number.
+ * An order with the customer's name or phone number but no link to their record could be theirs or a namesake's. A
+ * different number therefore overrides a name match. An order that is open or has upcoming tickets keeps both the name
+ * and the number.
  */
 async function forgetTypedNames(connection: Connection, { records }: Dossier, moment: RetentionCheck) {
   const phones = records.flatMap(({ user }) => user.phone || [])

@@ -15,11 +15,11 @@ type Purchase = ReturnType<typeof keyspace.purchase.read> & { eventId: string }
 export interface CustomerHistory {
   /** The usernames under which a customer's keys are stored: their own, then those of their duplicates. */
   usernamesOf(username: string): Promise<string[]>
-  /** Read from the index without loading the orders, newest first. */
+  /** The customer's purchases, newest first. They come from the index, so no orders are loaded. */
   purchases(username: string): Promise<Purchase[]>
   /** Newest first. */
   orders(username: string): Promise<Order[]>
-  /** The ids of the events. */
+  /** The ids of the customer's favourite events. */
   favourites(username: string): Promise<string[]>
   /** @throws Refusal `NOT_FOUND` */
   setFavourite(username: string, eventId: string, isFavourite: boolean): Promise<void>

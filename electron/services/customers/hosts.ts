@@ -24,7 +24,7 @@ export async function forgetAsHost(connection: Connection, names: readonly strin
   }
 }
 
-/** Runs `forgetAsHost` for many people in turn. Reads all hosts once, and rereads them only for a person who is a host. */
+/** Runs `forgetAsHost` for many people in turn. The hosts are read once, and again only when a person is one of them. */
 export function hostForgetter(connection: Connection): (names: readonly string[]) => Promise<void> {
   let hosts: string[] | undefined
   return async names => {

@@ -34,8 +34,9 @@ function isSlip(one: string, other: string): boolean {
 const isInitial = (one: string, other: string) => one.length === 1 && other.startsWith(one)
 
 /**
- * Whether two names, as returned by `wordsOf`, probably belong to the same person: one has extra words, or one word is
- * mistyped or an initial. A single word matches only itself, because a surname alone would match whole families.
+ * Whether two names, as returned by `wordsOf`, probably belong to the same person: one name has extra words, or a word is
+ * mistyped or shortened to an initial. A one-word name must match exactly, because a surname alone would match whole
+ * families.
  */
 export function areAlike(one: readonly string[], other: readonly string[]): boolean {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one]

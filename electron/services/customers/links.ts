@@ -25,7 +25,7 @@ export function requireFew(records: readonly PersonRecord[]): void {
   if (records.length > linkedAtMost) throw new Refusal('TOO_MANY_LINKED', { most: linkedAtMost })
 }
 
-/** Otherwise whoever registered one record could access the other's orders with their password, or get emails about them. */
+/** Without this check, whoever registered one record could access the other record's orders or get emails about them. */
 function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
   const account = [kept, double].find(({ user }) => user.passwordHash !== undefined)
   if (!account) return
@@ -38,7 +38,7 @@ function requireNoAccount(kept: PersonRecord, double: PersonRecord): void {
 
 export function createLinks(parts: CustomerDependencies): CustomerLinks {
   const { connection } = parts
-  /** The customer's record that belongs to a household, which may be a duplicate. Falls back to their own record. */
+  /** Whichever of the customer's records belongs to a household, even a duplicate. Falls back to their own record. */
   async function housed(username: string) {
     const person = await livingPerson(connection, username)
     return (await withDoubles(connection, person)).find(({ user }) => user.household) ?? person

@@ -13,7 +13,7 @@ export async function lostSales(connection: Connection) {
 }
 
 /**
- * Removes the customer's details from the settled lost sales that match `fits`. The accounts do not include these sales,
+ * Removes the customer's details from the settled lost sales that match `fits`. These sales are not in the venue's books,
  * so no address needs to be kept.
  * @returns the number of matching sales
  */

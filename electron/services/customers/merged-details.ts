@@ -9,7 +9,7 @@ const details = ['phone', 'language', 'address', 'accessNeeds', 'notes'] as cons
 export const outweighs = (answer: Consent, other: Consent | undefined) =>
   !other || answer.at > other.at || (answer.at === other.at && !answer.isGiven)
 
-/** After a merge, the kept record gains missing details and newer consents, and the duplicate records which ones it gave. */
+/** In a merge, the kept record gains missing details and newer consents. The duplicate keeps a list of what it contributed. */
 export function withDetailsGiven(double: User, kept: User): [double: User, kept: User] {
   const fields = details.filter(field => double[field] && !kept[field])
   const answers = Object.entries(double.consents ?? {}).filter(([purpose, answer]) =>

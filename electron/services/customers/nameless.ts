@@ -10,7 +10,7 @@ import { allOrders, isOfLaterRelease, type OrderRecord, putOrder } from '../orde
 import { mailAbout, removal } from './personal-keys'
 import { asRead } from './records'
 
-/** When an erasure takes place, and by which rule. */
+/** When an erasure takes place, and which retention rule applies. */
 export interface RetentionCheck {
   at: string
   retention: Retention
@@ -34,7 +34,7 @@ export function keptUntil({ invoice }: Order, { at, retention }: RetentionCheck)
 /** An order stripped of everything that identifies its customer, except an invoice address that must be retained. */
 export function nameless(order: Order, moment: RetentionCheck): Order {
   const { customerName: _name, customerPhone: _phone, note: _note, guestOf: _host, invoice, ...rest } = order
-  // An import keeps the previous value of a note that it changed.
+  // An import keeps the previous text of any note that it changes, so clear that text too.
   const brought = order.brought && { brought: { ...order.brought, before: order.brought.before && {} } }
   const erased = { ...rest, ...brought, erasedAt: order.erasedAt ?? moment.at }
   if (!invoice) return erased
@@ -68,7 +68,7 @@ export async function makeNameless(
   return (await connection.txn(packed({ compare: [kv, ...mail].map(asRead), success }))).succeeded
 }
 
-/** The orders that have a typed name but no customer record. Reads all orders, but parses only these. */
+/** The orders that have a manually entered name but no customer record. Reads all orders, but parses only those that match. */
 export async function* withTypedNames(connection: Connection): AsyncGenerator<OrderRecord> {
   const where = ({ value }: KeyValue) => /"(customerName|customerPhone|note|invoice)":/.test(value)
   for await (const record of allOrders(connection, { where })) {

@@ -71,7 +71,7 @@ export function createProfiles(parts: CustomerDependencies): Profiles {
       const fields = Object.keys(wanted)
       if (fields.length === 0) return undefined
       const address = 'email' in wanted ? await addressMoved(user, wanted.email) : { success: [] }
-      // Staff vouch for the address, but not for the person who chose the password.
+      // Staff vouch for the email address, but not for whoever chose the password, so the password is removed.
       const vouched = wanted.email && user.unconfirmed && { unconfirmed: undefined, passwordHash: undefined }
       const doubles = changeDouble ? (await withDoubles(connection, person)).slice(1) : []
       return {

@@ -21,8 +21,8 @@ import {
 
 /**
  * Assigns an email address to the person who has proved that they own it. The records with that address are merged into
- * one customer, and only that person's password gives access to it. Both changes throw the Refusals `EMAIL_TAKEN`,
- * `ACCOUNT_MERGED`, `ACCOUNT_DISABLED`, `TOO_MANY_LINKED` and `EDITED_MEANWHILE`.
+ * one customer, who can be accessed only with that person's password. `takeAddress` and `claimAddress` both throw the
+ * Refusals `EMAIL_TAKEN`, `ACCOUNT_MERGED`, `ACCOUNT_DISABLED`, `TOO_MANY_LINKED` and `EDITED_MEANWHILE`.
  */
 export interface ProvenAddresses {
   /** The username of the customer that `claimAddress` would give access to. */

@@ -43,7 +43,7 @@ export async function recordsOf(connection: Connection, usernames: readonly stri
   return records.filter(record => record !== undefined)
 }
 
-/** Resolves a username to its current record: its own, or the one that it was merged into. */
+/** Resolves a username to its current record, following any merges. */
 export async function personOf(connection: Connection, username: string): Promise<PersonRecord | undefined> {
   let record = await recordOf(connection, username)
   for (let links = 0; record?.user.mergedInto !== undefined && links < linkedAtMost; links++)
@@ -113,7 +113,7 @@ export function without(usernames: readonly string[] | undefined, gone: readonly
   return left?.length ? left : undefined
 }
 
-/** Audit records are permanent, so they omit a username that may be derived from the customer's name. */
+/** Audit records are permanent, so they omit any username that might be derived from the customer's name. */
 export function entryAbout(username: string, by: Actor, action: AuditAction): AuditLogEntry {
   if (isGenerated(username)) return { actor: by.username, subject: keyspace.user.key(username), ...action }
   const actor = by.username === username ? 'customer' : by.username

@@ -21,7 +21,7 @@ import { asRead, changed, type PersonRecord, recordOf } from './records'
 export interface Retaining extends Service<'customerRecords', 'retention' | 'setRetention'> {
   /**
    * Erases everything that is due, unless a till has already run today's sweep. Each write is a compare-and-swap, so no
-   * customer is erased twice, or after returning in the meantime.
+   * customer is erased twice, and a customer who has just returned is not erased.
    */
   eraseDue(by: Actor, signal?: AbortSignal): Promise<void>
 }
@@ -114,7 +114,7 @@ export function createRetention(parts: CustomerDependencies): Retaining {
       }
   }
 
-  /** The customers who have bought anything since this time. Uses only the index, which avoids reading most customers' orders. */
+  /** The customers who have bought anything since this time. Only the index is read, so most customers' orders are never loaded. */
   async function buyersSince(since: number): Promise<Set<string>> {
     const buyers = new Set<string>()
     for await (const { kvs } of connection.pages(keyspace.purchase.prefix()))
@@ -182,6 +182,6 @@ export function createRetention(parts: CustomerDependencies): Retaining {
   }
 }
 
-/** A duplicate is erased with its customer, and a promoter does business with the venue without buying. */
+/** Duplicates are erased with their customer. Promoters do business with the venue even though they buy nothing. */
 const isOrdinary = ({ erasedAt, mergedInto, presenter }: PersonRecord['user']) =>
   (erasedAt ?? mergedInto ?? presenter) === undefined

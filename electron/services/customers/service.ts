@@ -13,7 +13,7 @@ import { createProvenAddresses, type ProvenAddresses } from './proven-address'
 import { buyerOf, personOf, reachable } from './records'
 import { createRetention, type Retaining } from './retention'
 
-/** Responses never include a hash. Given a merged record's username, a method acts on the customer it was merged into. */
+/** Responses never include a hash. If a username belongs to a merged duplicate, methods act on the record that was kept. */
 export interface Customers
   extends CustomerAccounts,
     Profiles,

@@ -5,8 +5,8 @@ import { withDetailsOf, withoutDetailsOf } from './merged-details'
 import { asRead, changed, type PersonRecord, recordOf, recordsAbove } from './records'
 
 /**
- * A 0.10.0 till writes only the link when it merges or splits. This updates the details and consents as the current
- * release would, so that readers need only the kept record. The merge is already in the audit trail.
+ * Completes merges and splits made by a 0.10.0 till, which writes only the link. Updates the details and consents as the
+ * current release would, so that readers need only the kept record. The merge is already in the audit trail.
  * @throws the first failure, after trying all records
  */
 export async function finishMerges({ connection, replica }: Uses<'connection' | 'replica'>): Promise<void> {
@@ -36,14 +36,14 @@ async function takenBack(connection: Connection, double: PersonRecord) {
   const { gave, mergedInto } = double.user
   if (!gave?.to || gave.to === mergedInto) return undefined
   const chain = await recordsAbove(connection, { ...double, user: { ...double.user, mergedInto: gave.to } })
-  // The two may since have been merged the other way round.
+  // The two records may since have been merged in the opposite direction.
   const own = chain.findIndex(({ kv }) => kv.key === double.kv.key)
   const above = own < 0 ? chain : chain.slice(0, own)
   const users = [{ gave: undefined }, ...withoutDetailsOf(double.user, usersIn(above))]
   return { read: [double, ...above], users }
 }
 
-/** Copies a duplicate's outstanding details, unless the customer is being erased. */
+/** Copies any details that a duplicate has not yet contributed, unless the customer is being erased. */
 async function given(connection: Connection, double: PersonRecord) {
   if (double.user.gave?.to) return undefined
   const above = await recordsAbove(connection, double)

@@ -6,11 +6,11 @@ import { type EventInventory, freeSlots, type ReplicaState, summarise, venueOf }
 const partySizes = [1, 2, 2, 2, 3, 4]
 /** The simulated cashier leaves a tenth of each event's capacity, and at least this many places, for the real cashier. */
 const leftAtLeast = 20
-/** She also leaves this many places of each ticket type. */
+/** The simulated cashier also leaves this many places of each ticket type. */
 const leftOfType = 10
-/** The share of her customers who want the event currently on screen. */
+/** The share of simulated customers who want the event that is currently on screen. */
 const shareInView = 0.8
-/** The rest choose from this many upcoming events. */
+/** The other customers choose from this many upcoming events. */
 const nextEvents = 6
 
 export interface DemoCustomer {
@@ -21,7 +21,7 @@ export interface DemoCustomer {
 }
 
 /**
- * Her next customer's request; undefined if no event has places to spare.
+ * The next simulated customer's request; undefined if no event has places to spare.
  * @param random returns a number in [0, 1)
  */
 export function nextCustomer(
@@ -43,7 +43,7 @@ export function nextCustomer(
   return event && oneOf(event.wishes)
 }
 
-/** Up to `most` places of each ticket type on sale, at its first price that is neither free nor a group price. */
+/** Up to `most` places of each ticket type that is on sale. Each uses its first price that is neither free nor for groups. */
 function entriesFor(
   inventory: EventInventory,
   most: number,

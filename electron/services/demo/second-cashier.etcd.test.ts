@@ -12,7 +12,7 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { createSecondCashier } from './second-cashier'
 import type { DemoPace } from './work'
 
-/** Including its twenty seats, the venue has 50 places, of which the simulated cashier must leave 20. */
+/** The venue has 50 places, including its 20 seats. The simulated cashier must leave 20 places unsold. */
 const venue = venueForEachTest({ floor: 30 })
 const nora = { username: 'nora' }
 const quick = { decidingMs: 0, betweenMs: 0, customers: 200 }
@@ -23,7 +23,7 @@ async function markAsDemo() {
   await venue.keys.txn({ compare: [], success: [put(demo.key(), value)] })
 }
 
-/** @returns her terminal, and a function that simulates an application start-up for her */
+/** @returns the simulated cashier's terminal, and a function that simulates an application start-up for her */
 async function atSecondTill() {
   const till = await venue.start('T02', { version: '0.11.0' })
   const desk = { ...till, terminalId: till.id, clock: systemClock, log: quietLog }

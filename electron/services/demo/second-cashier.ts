@@ -15,7 +15,7 @@ export type { DemoDesk } from './desk'
 
 /** The demo's simulated second cashier. She is always off at start-up. */
 export interface SecondCashier extends Service<'secondCashier', 'turn'> {
-  /** Her state. She prefers `eventInView` until `left` aborts. @throws Refusal `DEMONSTRATION_ONLY` */
+  /** The cashier's state. She favours `eventInView` until the `left` signal aborts. @throws Refusal `DEMONSTRATION_ONLY` */
   watch(eventInView: string | undefined, left: AbortSignal | undefined): ObservableState<SecondCashierState>
   close(): Promise<void>
 }
@@ -41,7 +41,7 @@ export function createSecondCashier(options: SecondCashierOptions): SecondCashie
     switchedOff.abort()
     state.set({ ...state.state(), isOn: false, stopped })
   }
-  /** Each spell of work waits until the previous one has closed its shift. */
+  /** Each work session waits until the previous one has closed its shift. */
   const inTurn = (spell: (desk: DemoDesk) => Promise<void>) => {
     const { signal } = closing
     turn = turn
@@ -102,7 +102,7 @@ export function createSecondCashier(options: SecondCashierOptions): SecondCashie
   }
 }
 
-/** Adds her as a staff member, so that her name appears in reports. She has no password, so no one can sign in as her. */
+/** Adds the cashier as a staff member, so that reports show her name. She has no password, so no one can sign in as her. */
 async function employ(options: TerminalParts, by: Actor): Promise<void> {
   const { username, name, role } = cashier
   const edit = { kind: keyspace.user, key: keyspace.user.key(username), by, what: name }

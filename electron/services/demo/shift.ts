@@ -19,7 +19,7 @@ export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 't
   )
 }
 
-/** Opens a shift for her, unless her till already has one for today. Her customers pay exact cash, so she needs no float. */
+/** Opens the simulated cashier's shift, unless her till has one for today. Her customers pay exact cash, so she needs no float. */
 export async function beInShift(desk: DemoDesk): Promise<void> {
   const { state } = desk.replica
   const today = venueToday(state, desk.clock)

@@ -12,7 +12,7 @@ export interface DemoPace {
   /** How long a customer's places are held, so that other tills see them change twice. */
   decidingMs: number
   betweenMs: number
-  /** She stops after this many customers, in case she was left switched on by mistake. */
+  /** The simulated cashier stops after this many customers, in case she was left switched on by mistake. */
   customers: number
 }
 
@@ -23,7 +23,7 @@ const failuresInARow = 20
 
 interface Spell {
   pace: DemoPace
-  /** Aborts when she is switched off. */
+  /** Aborts when the simulated cashier is switched off. */
   off: AbortSignal
   /** Aborts when the application exits. Anything left over is cleaned up at her next start. */
   closing: AbortSignal
@@ -33,7 +33,7 @@ interface Spell {
 
 /**
  * Serves one customer after another, waiting while the cluster is unreachable.
- * @returns why she stopped; undefined if she was switched off
+ * @returns why the cashier stopped; undefined if she was switched off
  */
 export async function work(desk: DemoDesk, spell: Spell): Promise<StoppedBecause | undefined> {
   const { pace, off, closing } = spell

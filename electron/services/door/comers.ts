@@ -15,7 +15,7 @@ export interface Comer extends Pick<DoorVerdict, 'doubt' | 'isUnlisted' | 'isWit
   holds?: { eventId: string; ticketId: string; paper?: TicketIssue }
   ticket?: ListedTicket | undefined
   flaw?: DoorResult | undefined
-  /** The other tickets that have only the presented barcode. */
+  /** The other tickets whose only barcode is the one that was presented. */
   companions?: readonly ListedTicket[] | undefined
   /** The code presented, if it is not on the list. It may be the old barcode of an unlisted order. */
   unknown?: readonly string[]
@@ -24,8 +24,8 @@ export interface Comer extends Pick<DoorVerdict, 'doubt' | 'isUnlisted' | 'isWit
 }
 
 /**
- * Looks up the people of one order in the current list.
- * @param isFresh whether their order has just been read from the cluster
+ * Looks up an order's ticket holders in the current list.
+ * @param isFresh whether the order has just been read from the cluster
  */
 export type Comers = (isFresh: boolean) => Comer[]
 
@@ -50,7 +50,7 @@ export const byName =
     })
   }
 
-/** Outcomes in order of precedence, for choosing among a scan's readings. */
+/** Outcomes in order of precedence, for choosing among the possible interpretations of a scan. */
 const telling = ['genuine', 'ask', 'revoked', 'changed', 'unknown-terminal']
 
 /** Sorts the tickets that one card represents: first the ticket for a performance at this door, then the customer's next one. */
@@ -172,8 +172,8 @@ function byOldCode(
 }
 
 /**
- * Receipts, reservation slips and collection codes carry the order number, and an old confirmation carries the old order
- * number. None of them is a ticket.
+ * Receipts, reservation slips and collection codes show the order number, and an old confirmation shows the old order
+ * number. None of these documents is a ticket.
  */
 function byNumber(
   list: DoorList,

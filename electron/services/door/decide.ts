@@ -12,9 +12,12 @@ export interface DoorClusterLink {
   isLive(): boolean
   /** Reads these orders and entries into the list. */
   refresh(orderIds: readonly string[], keys: readonly string[]): Promise<DoorKeyValues>
-  /** Reads the orders that have one of these old barcodes into the list. */
+  /** Finds the orders that have one of these old barcodes, and adds them to the list. */
   lookUp(codes: readonly string[]): Promise<void>
-  /** Adds the passages to their entries. @returns false if an entry has changed since `read`; the list is then updated with it */
+  /**
+   * Adds the passages to their entries.
+   * @returns false if an entry has changed since `read`, in which case the list is updated with the new value
+   */
   write(scans: readonly DoorScan[], read: DoorKeyValues): Promise<boolean>
   /** Schedules an upload of the pending scans. */
   wake(): void

@@ -87,7 +87,7 @@ export async function admitSale(
 ): Promise<void> {
   const choice = post.current()?.choice
   if (!choice?.admitsSales || isUnattended || !hasValidTickets(order)) return
-  // In both cases, the customer is not at this till.
+  // In either case, the customer is not standing at this till.
   if (order.isForCollection || order.blank) return
   const step = order.steps?.findLast(step => step.operationId === operationId)
   if (operationId && !isAction(step?.action, 'sale', 'card-charged', 'card-replaced')) return
@@ -126,7 +126,7 @@ export async function scanForProgram(
   return verdict
 }
 
-/** The door exceptions from the dates that a performance was postponed from. No door list tracks those dates any more. */
+/** Reads the door exceptions for a postponed performance's earlier dates, which no door list tracks any more. */
 async function readEarlierExceptions(
   { connection, replica, orders }: Uses<'connection' | 'replica'> & { orders: Orders },
   list: DoorList,

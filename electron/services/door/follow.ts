@@ -20,7 +20,7 @@ export interface DoorFollowOptions extends Uses<'connection' | 'replica' | 'term
 
 const { blank: manualTicket, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
 const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
-/** Heartbeats are seconds old, so they cannot detect a smaller clock skew. */
+/** Heartbeats are several seconds old, so they cannot reveal a clock skew smaller than this. */
 const sameClockMs = 60_000
 const ordersAtOnce = 200
 
@@ -62,8 +62,8 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     if (followed.length === 0) return
     if (touched.users.size > 0)
       for (const [orderId, buyer] of buyers) if (touched.users.has(buyer)) changed.add(orderId)
-    // A single sale's places identify its event. A reprint touches no places, and an import may write them in another
-    // batch.
+    // For a single sale, the changed places identify the event. A reprint changes no places, and an import may write its
+    // places in a separate batch.
     const mayBeListed =
       touched.orders.size > 1 ||
       touched.events.size === 0 ||
@@ -82,7 +82,10 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
       }
   }
 
-  /** An order that returned all its places has no claim. Finding it takes a scan of all orders, so only an open door does it. */
+  /**
+   * An order whose places were all returned has no claim. Finding such orders means reading all orders, so this is done
+   * only while the door is open.
+   */
   async function readWhole(isDoor: boolean): Promise<void> {
     const orderIds = new Set(list.orders.keys())
     if (isDoor) {

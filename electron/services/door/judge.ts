@@ -121,8 +121,8 @@ export const strayId = ({ orderId = noOrder, holds, codeId }: Comer): string | u
   holds ? strayTicketId(orderId, holds) : codeId
 
 /**
- * The entry of a barcode that was admitted by override before it was on the list. It represents that ticket, unless the
- * import has moved the entry to the ticket itself.
+ * The entry for a barcode that was admitted by override before it was on the list. It counts as the ticket's entry,
+ * unless the import has already moved it to the ticket.
  */
 const enteredUnknown = ({ list, own }: Knowledge, served: readonly DoorPerformance[], { codeId }: Comer) =>
   served
@@ -131,7 +131,7 @@ const enteredUnknown = ({ list, own }: Knowledge, served: readonly DoorPerforman
     )
     .find(entry => own.passagesOf(keyOf(entry)).length > 0)
 
-/** Explains why a person has no ticket for this door. They are never redirected to a performance that would turn them away. */
+/** Explains why a person's ticket is not valid at this door. Never redirects them to a performance that would turn them away. */
 function notForHere(list: DoorList, { orderId = noOrder, holds, ticket, flaw }: Comer): DoorVerdict {
   if (!holds) return { result: flaw ?? 'unreadable' }
   const performance = list.performance(holds.eventId)
@@ -203,7 +203,8 @@ function objectionToEntering({
   if (!list.dayOf(performance, ticket?.ticketType).isValid) return { result: 'other-day' }
   if (doubt) return { result: 'ask', doubt }
   if (request.how === 'sale') return undefined
-  // Someone was admitted with the ticket that this one replaces, and may be in the seat. A turnstile has no usher to ask.
+  // Someone was admitted with the ticket that this one replaces, and may be in the seat. At a turnstile, there is no
+  // usher to ask.
   const last = passages.at(-1)
   if (last?.way === 'in' && request.how !== 'program')
     return { result: 'ask', doubt: 'old-paper', used: list.passed(last) }

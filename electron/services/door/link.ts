@@ -66,7 +66,7 @@ export function createLink(
     return { ...scan, ticketId: ticket?.ticketId ?? ticketId, passage: { ...passage, isAlone: true, found } }
   }
 
-  /** An entry that this release must not change blocks only its own scans. */
+  /** If this release must not change an entry, only the scans for that entry are held back. */
   function isWritable(scan: DoorScan, read: DoorKeyValues): boolean {
     const kv = read.get(keyOf(scan))
     const decoded = kv && entry.decode(kv.value)

@@ -18,7 +18,7 @@ export interface Door extends DoorParts {
 }
 
 export interface DoorOptions extends OwnFiles {
-  /** Serves the door screen to phones that have the code, falling back to another port if the requested one is in use. */
+  /** Serves the door screen to phones that have the code. Falls back to another port if the requested port is in use. */
   servePhones?(routes: Door['routes'], wanted: { code: string; port: number }): Promise<Phones>
   /** How long an usher waits for the cluster. */
   waitMs?: number

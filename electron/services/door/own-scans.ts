@@ -14,7 +14,7 @@ export interface DoorScan {
   ticketId: string
   /** Absent for a person who was found by name. */
   paper?: TicketIssue | undefined
-  /** The order of a ticket for another performance, which the list may not have. */
+  /** The order id, if the ticket is for another performance. That order may not be on the list. */
   strayOf?: string | undefined
   passage: Passage
 }
@@ -64,7 +64,10 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     )
 
   return {
-    /** Takes effect immediately. @returns once written to the journal and, for new scans, flushed to disk */
+    /**
+     * Records the scans' status with immediate effect. Resolves once the journal is written and, for new scans, flushed
+     * to disk.
+     */
     async note(scans: readonly DoorScan[], is: ScanStatus): Promise<void> {
       const noted = scans.map((scan): ScanLogLine => ({ v: 1, scan, is }))
       if (noted.length === 0) return

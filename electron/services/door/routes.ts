@@ -98,7 +98,7 @@ export function doorRoutes(parts: DoorParts): OfflineServiceRoutes<'door'> {
       const performances = list.hosting(requireOpen().choice.eventId)
       const named = findParties(parts, performances, text)
       if (!isOldCode(list, text)) return named
-      // One customer's barcode may match another's order number or seat, in which case the usher chooses.
+      // One customer's barcode may match another customer's order number or seat. The usher then chooses between them.
       const isOwner = ({ orderId }: { orderId: string }) =>
         ticketsWithCode(list.orders.get(orderId)?.oldPapers ?? [], text).length > 0
       return named.parties.every(isOwner)

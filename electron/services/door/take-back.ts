@@ -3,9 +3,9 @@ import type { Knowledge } from './judge'
 import { type DoorScan, keyOf } from './own-scans'
 
 /**
- * Records that the people in one scan did not go through after all. Entries are append-only, so this adds a correcting
+ * Records that the people in a scan did not go through after all. Entries are append-only, so this adds a correcting
  * passage for each person, which is uploaded like any other.
- * @returns false, and records nothing, if one of them has since gone the other way
+ * @returns false, without recording anything, if one of them has since passed in the opposite direction
  * @throws Refusal `NOT_FOUND` unless this door recorded the scan
  */
 export async function takeBack(

@@ -194,7 +194,10 @@ export function findParties(
   }
 }
 
-/** The members of an order who are inside on a ticket for another performance, so that they can be let out by name. */
+/**
+ * An order's ticket holders who got in with a ticket for another performance. They are listed so that they can be let out
+ * by name.
+ */
 function straysOf(
   { list, own }: Knowledge,
   performances: readonly DoorPerformance[],

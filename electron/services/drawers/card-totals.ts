@@ -8,7 +8,10 @@ type CardTotalDependencies = Uses<'connection' | 'replica'>
 type CardTotals = Record<'dayMinor' | 'shiftMinor', number>
 const noCards: CardTotals = { dayMinor: 0, shiftMinor: 0 }
 
-/** Each till's card takings on the shift's day and within the shift. A correction counts at its payment's till and time. */
+/**
+ * Each till's card takings for the shift's day and for the shift itself. A correction is attributed to the till and time
+ * of the original payment.
+ */
 export async function cardsByTill(
   { connection, replica }: CardTotalDependencies,
   { day, currency, number }: Shift,
@@ -45,7 +48,7 @@ export async function cardsByTill(
   return sums
 }
 
-/** The shift, with the expected total of each card machine at its last count, based on the current records. */
+/** Adds each card machine's expected total at the shift's last count, calculated from the current records. */
 export async function withCardsExpected(reading: CardTotalDependencies, shift: Shift): Promise<Shift> {
   const count = shift.counts.at(-1)
   if (!count?.cardMachines?.length) return shift
@@ -58,7 +61,8 @@ export async function withCardsExpected(reading: CardTotalDependencies, shift: S
   const isOff = (till: string) => !reading.replica.state.presences.has(till)
   for (const { terminalId, amountMinor } of count.cardMachines) {
     const own = cards.get(terminalId) ?? noCards
-    // If a dead till's card machine is moved to another till, its total exactly matches the card payments of both.
+    // If a failed till's card machine is moved to another till, its total exactly matches both tills' card payments
+    // combined.
     const [till, other = noCards] =
       [...cards].find(
         ([till, { dayMinor }]) =>

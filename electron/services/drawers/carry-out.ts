@@ -27,7 +27,7 @@ type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | '
   given: GivenNumbers
 }
 
-/** A step's audit record, its writes in addition to the cash book, and its result. The subject defaults to the drawer. */
+/** A step's audit record, its result, and any writes outside the cash book. The subject defaults to the drawer. */
 export type PlannedDrawerStep<Result> = AuditAction & {
   drawer: number
   subject?: string
@@ -53,7 +53,7 @@ export async function carryOut<Result>(
   const { auditLog, given } = options
   for (let tries = 0; tries < planTries; tries++) {
     const read = await readCashBook(options, by)
-    // Checked after the read, so that `plan` never refuses a step because of that step's own earlier writes.
+    // Check after the read, so that `plan` never refuses a retried step because of what its first attempt wrote.
     if (await auditLog.wasAdministered(operationId)) return undefined
     if (given.isAheadOf(read.cash.series)) {
       await given.skipLost()
@@ -136,7 +136,10 @@ async function readCashBook({ connection, replica, auditLog, terminalId, clock }
   return { cash, revision, changes }
 }
 
-/** Copies of the values that this release may edit, by key part. Other values are skipped, so they do not block the rest. */
+/**
+ * Copies of the values that this release can safely edit, indexed by key part. Other values are skipped, so that they
+ * block nothing.
+ */
 const editable = <S extends z.ZodType>(kind: Aggregate<S, readonly [string]>, kvs: KeyValue[]) =>
   kvs.flatMap(({ key, value }): [string, z.output<S>][] => {
     const decoded = kind.decode(value)

@@ -133,7 +133,7 @@ it('produces one Z report from two concurrent closings, and the same report afte
   await one.manager.orders.paidBack({ ...step(), orderId: byCard.orderId })
   const paymentId = byCash.payments[0]?.paymentId ?? ''
   await one.manager.orders.correctPayment({ ...step(), orderId: byCash.orderId, paymentId, method: 'card' })
-  // Neither the card refund nor the correction to a closed shift changes this tray's cash.
+  // Neither the card refund nor the correction made to a closed shift affects this tray's cash.
   expect(await closeWith(one.cashier, next, 0)).toMatchObject({
     z: 2,
     previousHash: first.hash,

@@ -130,7 +130,7 @@ export function createClosings(options: DrawerOptions): Closings {
   }
 }
 
-/** The last numbers of the venue, the shift's tills and the closing till. Those of an absent till are unknown. */
+/** The last numbers issued by the venue, the shift's tills and the closing till. An absent till's numbers are unknown. */
 function lastNumbersOf(
   { series, allSequences, now }: CashBook,
   { stints }: Shift,

@@ -56,7 +56,7 @@ export function createCounting(options: DrawerOptions): Counting {
     return { records, interim }
   }
 
-  /** The day's last shift at a till counts its card machine, unless the machine is integrated with the till. */
+  /** The day's last shift at a till includes a count of the till's card machine, unless the machine is integrated. */
   async function machinesOf(shift: Shift): Promise<string[]> {
     const { drawers, terminals } = replica.state
     const sellingOn = [...drawers.values()].flatMap(({ shift: other }) =>
@@ -157,8 +157,8 @@ export function createCounting(options: DrawerOptions): Counting {
         const shift = cash.shift(mark)
         requireReach(by, shift, terminalId)
         cash.takeOut(shift, 'counting')
-        // The safe's shift opens automatically with anyone's movement, so the person who counts it takes responsibility
-        // for it.
+        // Anyone's cash movement opens the safe's shift automatically, so the person who counts the safe takes
+        // responsibility for it.
         if (shift.drawer === safe) shift.cashier = by.username
         shift.counts.push({ ...counted, cardsExpected: {}, at: cash.now.at, by: by.username, ...typed })
         shift.counts = (await withCardsExpected(options, shift)).counts

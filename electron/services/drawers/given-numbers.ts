@@ -12,14 +12,17 @@ import { skipping } from './skipping'
 export interface GivenNumbers {
   /** Whether this till has seen higher numbers than these. */
   isAheadOf(numbers: LastDrawerNumbers): boolean
-  /** Resolves once these numbers are on disk, or the failure is logged. */
+  /** Resolves once these numbers have been saved to disk or the failure has been logged. */
   note(numbers: LastDrawerNumbers): Promise<void>
   /**
    * Advances the venue's series past the numbers that the cluster has lost. The audit record explains the gap.
    * @throws ClusterFailure
    */
   skipLost(): Promise<void>
-  /** Tracks the numbers that other tills issue, and skips lost ones. Must start after the audit log has the till's journal. */
+  /**
+   * Tracks the numbers that other tills issue, and skips lost numbers. Call this only once the audit log has the till's
+   * journal.
+   */
   follow(): BackgroundJob
 }
 

@@ -11,13 +11,13 @@ import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readSince } from './records'
 import { requireReach } from './shifts'
 
-/** What the shift's tills posted on its day while no tray was in them. */
+/** The postings that the shift's tills made on the shift's day while they had no tray. */
 export const readPostedOutside = async (connection: Connection, shift: Shift) =>
   (await readSince(connection, tillsOf(shift), shift.day)).filter(
     ({ posting }) => !posting.shift && posting.day === shift.day,
   )
 
-/** The cash from those postings that has not yet been assigned to a drawer. */
+/** The cash that was posted without a tray and has not yet been assigned to a drawer. */
 export async function readLooseCash(connection: Connection, shift: Shift, revision?: number) {
   const moved = await readDays(connection, keyspace.movement, [shift.day, shift.day], revision)
   return looseCashOf(await readPostedOutside(connection, shift), moved.map(keyspace.movement.read))

@@ -26,11 +26,14 @@ import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readRecords } from './records'
 
 export interface Witnesses {
-  /** @throws Refusal unless the PIN is that supervisor's */
+  /** @throws Refusal unless the PIN belongs to the supervisor `username` */
   check(asking: Actor, username: string, pin: string): Promise<unknown>
 }
 
-/** @throws Refusal unless another supervisor confirms, when the venue's rules require a witness or one is named */
+/**
+ * Requires another supervisor's confirmation if the venue's rules call for a witness or one is named.
+ * @throws Refusal if it is not given
+ */
 export async function requireWitness(
   { replica, witnesses }: Pick<DrawerOptions, 'replica'> & { witnesses: Witnesses },
   by: Actor,

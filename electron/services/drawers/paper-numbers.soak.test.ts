@@ -19,7 +19,7 @@ const oneShift = async (page: TerminalClient, drawer: number) =>
 const settle = async (page: TerminalClient, tickets: number) =>
   page.reports.settle({ ...(await settlementAt(page, tickets)), paidBy: 'transfer' })
 
-/** Recovery only waits for tills that have compared their journal, which each till does just after start-up. */
+/** Recovery waits only for tills that have compared their journal with the cluster. Each till does so just after start-up. */
 async function backUp(venue: RestoringVenue) {
   const haveCompared = async () =>
     Object.values(await venue.stored('terminal:')).every(text => text.includes('comparedWith'))
@@ -46,7 +46,7 @@ it('reuses no number on a new computer that has a dead till’s id, and lists wh
   expect(await auditOf(venue)).toMatch(/No violations were found[\s\S]* T01 has not reported/)
   const fresh = await venue.start('new')
   const { page } = fresh
-  // T02 is the web shop's terminal, in the process of T01.
+  // T02 is the web shop's terminal, which runs in T01's process.
   await expect.poll(() => missingAt(fresh), untilRecovered).toMatchObject({ tills: [{ terminalId: 'T01' }] })
   await expect(openShift(page, 1, 0)).rejects.toMatchObject(needed)
   expect((await page.readiness.look({})).findings).toEqual(

@@ -18,7 +18,7 @@ import type { Uses } from '../../terminal/uses'
 import type { DrawerOperator, DrawerOptions } from './options'
 import { daysInDoubt, skipping } from './skipping'
 
-/** The names of the tills whose last numbers the screens ask for. */
+/** The names of the tills whose last numbers must be entered from printed documents. */
 export function asksPaperOf(options: Uses<'replica' | 'terminalId'>) {
   const tills = absentTills(options).filter(({ isDue }) => isDue)
   return tills.length > 0 ? tills.map(tillName) : undefined
@@ -32,8 +32,8 @@ export function asksOwnPaperOf(options: Uses<'replica' | 'terminalId'>) {
 }
 
 /**
- * After a restore, a user enters an absent till's last numbers from printed documents. This includes this till's own
- * numbers, because two new computers that restore the same backup one after the other get the same id.
+ * After a restore, a user enters an absent till's last numbers from printed documents. This till's own numbers may be
+ * needed too, because two new computers get the same id if they restore the same backup one after the other.
  */
 export function createPaperNumbers(
   options: DrawerOptions,
@@ -70,7 +70,7 @@ export function createPaperNumbers(
           const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
           if (await auditLog.wasAdministered(operationId)) return
           const [skipsOwn, skipsVenue] = [tillSeries.some(isHigher), venueSeries.some(isHigher)]
-          // Someone else has already entered the numbers. Refuse only if these numbers are higher.
+          // Someone else has already entered the numbers. Refuse only if this request's numbers are higher.
           if (due.length === 0 && !skipsOwn && !skipsVenue) return
           if (due.length === 0) break
           const [wrong] = wrongNumbers(known, paper)

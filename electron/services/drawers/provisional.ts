@@ -15,7 +15,10 @@ const lookAgainMs = 500
 /** Counts entered while the cluster was unreachable. They survive a restart. */
 export interface ProvisionalCounts {
   list(): ProvisionalCount[]
-  /** Keeps a shift's first count, and no later one, until it has been used to close the shift. @throws Refusal `DISK_FAILED` */
+  /**
+   * Keeps a shift's first count until it has been used to close the shift. Later counts are ignored. @throws Refusal
+   * `DISK_FAILED`
+   */
   add(count: ProvisionalCount): Promise<ProvisionalCount>
   close(): Promise<void>
 }
@@ -44,7 +47,7 @@ export async function openProvisionalCounts(options: ProvisionalOptions): Promis
     return writing
   }
 
-  /** The Z report cannot be numbered until someone has entered the last number from paper. */
+  /** The Z report cannot be numbered until someone has entered the last number from a printed document. */
   async function onceNumbered(close: () => Promise<unknown>): Promise<unknown> {
     for (;;) {
       try {

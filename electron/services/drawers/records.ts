@@ -40,7 +40,7 @@ export async function readRecords(
   }
 }
 
-/** The postings of these tills since a business day, regardless of shift. Reads each audit trail backwards to that day. */
+/** These tills' postings since a business day, regardless of shift. Reads each audit trail backwards to that day. */
 export async function readSince(
   connection: Connection,
   tills: string[],

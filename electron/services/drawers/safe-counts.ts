@@ -10,7 +10,8 @@ const closingsAtOnce = 30
 type SafeCountDependencies = Pick<DrawerOptions, 'connection' | 'replica'>
 
 /**
- * The safe's Z reports made on these business days. A safe shift lasts several days, and is stored under its first day.
+ * The safe's Z reports that were made on these business days. A safe shift lasts several days, and is stored under its
+ * first day.
  * @param begunThen the closed shifts that began on these days
  */
 export async function safeCountsOf(

@@ -30,7 +30,7 @@ import { createShifts, requireReach } from './shifts'
 export interface Drawers
   extends Service<'drawers', Exclude<ProcedureName<'drawers'>, 'state'>, DrawerOperator> {
   readonly state: ObservableState<DrawersState>
-  /** The dependencies of a drawer step, in addition to the till's parts. Settlements are drawer steps too. */
+  /** The dependencies that a drawer step needs besides the till's own. Settlements are drawer steps too. */
   readonly forSteps: Pick<DrawerOptions, 'given' | 'tell'>
   /** Calls `listener` after each step at this till. The listener must not throw. */
   onDone(listener: (done: DrawerDone) => void): void
@@ -87,8 +87,8 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
         await counting.record(by, step)
       } catch (error) {
         const shift = replica.state.drawers.get(drawerKey(step.shift.drawer))?.shift
-        // Other tills may still be selling into their trays and dropping cash into the safe, so a count of those would be
-        // unreliable.
+        // Other tills may still be taking cash and dropping it into the safe, so a count of their trays or the safe would
+        // be unreliable.
         const isAtHand =
           shift?.number === step.shift.number &&
           shift.drawer !== safe &&

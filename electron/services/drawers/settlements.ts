@@ -41,7 +41,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   async function readStatement(eventIds: readonly string[], currency: string, closed: readonly Settlement[]) {
     const covered = scopeOf(closed, eventIds, currency)?.eventIds ?? []
     const [page] = await warehouse.read([statementQuestion(covered, currency)])
-    // A reporting copy that predates an earlier settlement would reverse that settlement's payment.
+    // If the reporting copy is missing an earlier settlement, this settlement would reverse the earlier payment.
     if (!page || closed.some(({ revision }) => revision > page.revision))
       throw new Refusal('REPORTS_NOT_READY', {})
     return { revision: page.revision, ...statementIn(page) }
@@ -96,7 +96,7 @@ export function createSettlements(options: SettlementOptions): Settlements {
   }
 }
 
-/** Pays the promoter from the safe, or puts the amount that the promoter owes into it. */
+/** Pays the promoter from the safe, or deposits what the promoter owes. */
 function payAtSafe(cash: CashBook, draft: SettlementDraft, witness?: string) {
   const { currency, dueMinor } = draft
   const reason = markOfPaper(draft)

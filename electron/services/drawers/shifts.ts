@@ -83,7 +83,7 @@ export function createShifts(
   }
 }
 
-/** Only a manager may handle the safe, or a tray in another till. @throws Refusal `FORBIDDEN`, `SHIFT_IS` */
+/** Only a manager is allowed to handle the safe, or a tray that is in another till. @throws Refusal `FORBIDDEN`, `SHIFT_IS` */
 export function requireReach(by: DrawerOperator, shift: Shift, terminalId: string): void {
   if (mayCall('manager', by.role)) return
   if (shift.drawer === safe) throw new Refusal('FORBIDDEN', { needs: 'manager' })

@@ -16,8 +16,8 @@ export type RefundEvent = (
 ) => Promise<unknown>
 
 /**
- * Completes every cancellation owned by this terminal or by one that is gone: releases baskets, refunds each order, and
- * marks the cancellation as done.
+ * Completes the cancellations that belong to this terminal or to a terminal that is gone. Releases baskets, refunds each
+ * order, and marks the cancellation as done.
  */
 export interface Cancellations extends BackgroundJob {
   /** Releases every basket that has a place at this event, including the basket's other places. */
@@ -54,7 +54,8 @@ export function createCancellations(options: CancellationsOptions): Cancellation
         await refundEvent(by, { orderId, eventId, operationId: cancellingStep(cancellation, orderId) })
         refunded++
       } catch (error) {
-        // The order is being paid, or is unreadable here. The cancellation stays open and retries it on the next run.
+        // The order is being paid for, or this till cannot read it. The cancellation stays open, and the next run retries
+        // the order.
         if (!isRefusal(error)) throw error
         log.info(
           { 'event.action': 'event-refund-waits', 'order.id': orderId, err: error },
@@ -112,7 +113,7 @@ async function finish(options: CancellationsOptions, eventId: string, operationI
   })
 }
 
-/** @returns whether the basket had places of the event. */
+/** @returns whether the basket had places at the event. */
 async function freeBasket(
   { connection }: CancellationsOptions,
   eventId: string,

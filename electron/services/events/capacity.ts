@@ -10,7 +10,7 @@ import { type Replica, stateOf } from '../../data/replica'
 import type { Actor, AuditLog } from '../../terminal/audit-log'
 import { isToSet, readTypes, rewritten } from './edits'
 
-/** The result of resizing a standing area: its numbers end at `capacity`, and some below that are withheld from sale. */
+/** The result of resizing a standing area. Its place numbers end at `capacity`, and some lower numbers are withheld from sale. */
 export interface CapacityPlan {
   capacity: number
   /** The numbers to block, and the numbers to unblock. */
@@ -18,7 +18,7 @@ export interface CapacityPlan {
   restore: number[]
 }
 
-/** How many numbers one step may withdraw and restore. */
+/** The maximum number of places that one step can withdraw and restore. */
 const movedAtOnce = 2_000
 const tries = 8
 
@@ -43,7 +43,7 @@ export function planCapacity(
     }
   if (claimed > wanted) return undefined
   const capacity = Math.max(end, wanted)
-  // Numbers above the new upper bound need no block. Below it, keep or add blocks until they cover the surplus.
+  // Numbers above the new upper bound need no block. Below the bound, keep or add blocks until they cover the surplus.
   const before = area.withdrawn.filter(slot => slot < capacity).sort((a, b) => a - b)
   const surplus = capacity - wanted
   const kept = before.slice(0, surplus)
@@ -56,8 +56,8 @@ export function planCapacity(
 
 /**
  * Resizes a standing area, but never below the number of claimed places. The transaction checks that no claim in the area
- * has been written since it was read. It also rewrites every ticket type, so that a hold chosen for the old size retries.
- * Blocks compare the area itself.
+ * has been written since the area was read. It also rewrites every ticket type, which forces any hold based on the old
+ * size to retry. A concurrent block checks the area's own revision instead.
  * @throws Refusal `NOT_FOUND`, `CAPACITY_CLAIMED`, `LIMIT_EXCEEDED`, `EDITED_MEANWHILE`
  */
 export async function setCapacity(

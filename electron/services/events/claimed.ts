@@ -8,7 +8,7 @@ export function nothingClaimed(eventId: string, areaId: string): Compare {
   return { key, rangeEnd, target: 'create', is: '=', revision: 0 }
 }
 
-/** @throws Refusal `STILL_CLAIMED` if any such place is currently claimed */
+/** @throws Refusal `STILL_CLAIMED` if any place in the area is currently claimed */
 export async function requireNothingClaimed(
   connection: Connection,
   { name, eventId, areaId }: { name: string; eventId: string; areaId: string },

@@ -7,17 +7,19 @@ import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 
-/** An event's ticket types as read, with comparisons that check they are unchanged. */
+/** An event's ticket types, with comparisons that fail if the types have changed since they were read. */
 export interface ReadTypes {
   kvs: KeyValue[]
   unchanged: readonly Compare[]
 }
 
 /**
- * Every hold compares the ticket types that it sells, so an edit that must stop concurrent holds (an edit to the event,
- * or to an area's size) rewrites all ticket types. A transaction allows only 128 comparisons, so a single range
- * comparison checks that no type was added or edited. That would miss a removed type, which would then be written back,
- * so a removal also writes the event, and the event is compared too.
+ * Reads an event's ticket types so that an edit can rewrite them. Every hold checks the revisions of its ticket types, so
+ * rewriting them stops concurrent holds. Edits to the event or to an area's size rely on this.
+ *
+ * A transaction allows only 128 comparisons, so a single range comparison checks that no type was added or edited. It
+ * cannot detect a removed type, which would then be written back. A removal therefore also writes the event, whose
+ * revision is checked too.
  * @throws Refusal `LIMIT_EXCEEDED` if there are more types than one transaction can write
  */
 export async function readTypes(connection: Connection, eventId: string): Promise<ReadTypes> {
@@ -32,7 +34,7 @@ export async function readTypes(connection: Connection, eventId: string): Promis
   return { kvs, unchanged: [unchanged(eventKey, event?.modRevision ?? 0), sameTypes] }
 }
 
-/** Rewrites ticket types unchanged, so that every hold that compares them retries. */
+/** Writes the ticket types back with the same values. Their new revisions force any concurrent hold to retry. */
 export const rewritten = ({ kvs }: ReadTypes): Op[] => kvs.map(kv => put(kv.key, kv.value))
 
 /**
@@ -69,8 +71,8 @@ export function editType(
 type EventChange = RecordChange<Event> & { retype?: (type: TicketType) => TicketType }
 
 /**
- * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling closes them, and a change may
- * `retype` them.
+ * Edits an event and rewrites its ticket types, so that no hold misses the edit. Cancelling the event closes the types,
+ * and other changes can modify them through `retype`.
  * @throws Refusal `NOT_FOUND`, and any thrown by `editRecord`
  */
 export function editEvent(

@@ -89,7 +89,7 @@ describe('two managers editing concurrently', () => {
   })
 })
 
-/** Resizes the floor as a manager who sees its current size. */
+/** Resizes the floor on behalf of a manager who has seen its current size. */
 async function resize(till: TestTerminal, capacity: number) {
   await till.caughtUp()
   const area = keyspace.area.read((await venue.keys.get(keyspace.area.key(eventId, areaId))) ?? never())
@@ -224,7 +224,7 @@ describe('a ticket on sale', () => {
       )
       await north.events.edit(by, { eventId, seen, wanted: { ...seen, salesFrom, salesUntil } })
     }
-    // No need to wait for the other till's replica, because the transaction compares the revisions that till has seen.
+    // No need to wait for the other till's replica, because its transaction fails if the revisions it has seen are stale.
     await setWindow(null, past)
     expect(await refusedWith('NOT_ON_SALE', hold())).toMatchObject({ reason: 'ended' })
     await setWindow(null, null)

@@ -16,8 +16,8 @@ import { heldBack } from './seated-area'
 type BlocksByArea = Map<string, Map<number, Claim>>
 
 /**
- * A new event's initial blocks: those of the event `blocksOf` on places that both events have, plus any other seats that
- * its plan holds back.
+ * A new event's initial blocks. These are copied from the event `blocksOf` for places that both events have. Any other
+ * seats that the new event's plan holds back are added.
  * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`
  */
 export async function firstBlocks(
@@ -44,7 +44,10 @@ export async function firstBlocks(
   return blocks
 }
 
-/** The original's blocks, except those from its plan, adjusted for `copy`. A release time keeps its offset from the start. */
+/**
+ * The original event's blocks, adjusted for `copy`. Blocks from its plan are excluded. Release times keep their offset
+ * from the start.
+ */
 async function copiedBlocks(
   { connection, replica }: Uses<'connection' | 'replica'>,
   by: Actor,
@@ -72,7 +75,7 @@ async function copiedBlocks(
   return blocks
 }
 
-/** The hold kind of each seat that an event's plan holds back, by claim key. */
+/** The hold kind of each seat that an event's plan holds back, indexed by claim key. */
 async function plannedHolds(connection: Connection, { sections }: ReplicaState, eventId: string) {
   const kinds = new Map<string, string>()
   for await (const { kvs } of connection.pages(keyspace.area.prefix(eventId)))

@@ -124,7 +124,7 @@ export function editDetails(
     const timeZone = venueOf(replica.state)?.timeZone
     const hasMoved = next.start !== now.start
     if (hasMoved) requireFuture(next.start, clock)
-    // Two people may edit concurrently. Each time was entered relative to the start that its author saw.
+    // Two people may be editing at once. Each of these times was entered relative to the start time that its author saw.
     for (const field of ['doors', 'end', 'salesUntil'] as const) {
       const meantFor =
         next[field] === wanted[field] && (hasMoved || wanted[field] !== now[field]) ? wanted.start : now.start
@@ -139,7 +139,7 @@ export function editDetails(
   })
 }
 
-/** Records a new start in the event itself, so that its customers are notified even if this till dies now. */
+/** Records a change of start time in the event itself, so that customers are notified even if this till crashes now. */
 export function withRescheduling({ start: from, status, rescheduled }: Event, next: Event): Event {
   if (status === 'draft' || Date.parse(next.start) === Date.parse(from)) return next
   return { ...next, rescheduled: { from, times: (rescheduled?.times ?? 0) + 1 } }

@@ -13,7 +13,10 @@ export function movingWith(from: string, to: string, timeZone = 'UTC') {
   return { time: later(after - before), day: later(midnight(after) - midnight(before)) }
 }
 
-/** Moves the end of sale with the start. A sale that ends before the last day, such as an early-bird offer, is not reopened. */
+/**
+ * Moves a ticket type's sales deadline with the event's start. A sale that ends before the last day, such as an
+ * early-bird offer, is not reopened.
+ */
 export function closingWith(type: TicketType, from: string, to: string, timeZone?: string): TicketType {
   const { salesUntil } = type
   const isOnTheNight = salesUntil && Date.parse(salesUntil) > Date.parse(from) - dayMs

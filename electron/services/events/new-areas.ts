@@ -18,7 +18,7 @@ export interface MadeArea {
 }
 
 /**
- * The areas of a new event: those of its plan, and the `wanted` ones, which replace those with the same id.
+ * A new event's areas: those in its plan, plus the `wanted` areas. A wanted area replaces a plan area with the same id.
  * @throws Refusal `NOT_FOUND`; `EDITED_MEANWHILE` if the plan's version is not published
  */
 export async function newAreas(
@@ -58,7 +58,7 @@ async function planAreas(
   return { areas: [...seated, ...unseated], compare: [present(hall.key), unchanged(kv.key, kv.modRevision)] }
 }
 
-/** @throws Refusal `NOT_FOUND` if the venue has no such section, or it can only be used as part of its plan */
+/** @throws Refusal `NOT_FOUND` if the venue has no such section, or if the section can only be used as part of its plan */
 export async function areaOf(
   connection: Connection,
   { eventId, venueId }: Event,

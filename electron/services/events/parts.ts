@@ -46,7 +46,7 @@ function areaEdits(options: MakingOptions): Service<'events', `${'add' | 'rename
         return { value: { ...area, name }, action: 'area-renamed', detail: { from: area.name, to: name } }
       }),
 
-    /** A concurrent hold compares a ticket type that this rewrites. A concurrent block compares the area. */
+    /** A concurrent hold fails because this rewrites its ticket type. A concurrent block fails because it checks the area. */
     async removeArea(by, { eventId, areaId }) {
       await editRecord(options, areaEdit(by, eventId, areaId), async area => {
         if (!area) return { value: undefined }
@@ -162,7 +162,7 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
       await requireNone()
       if (state === 'on-sale') await setState('closed')
       const closed = found(await connection.get(key), 'ticket type', type)
-      // Someone has reopened it.
+      // Someone has reopened the ticket type.
       if (keyspace.ticketType.read(closed).state !== 'closed')
         throw new Refusal('EDITED_MEANWHILE', { what: name })
       try {
@@ -174,7 +174,8 @@ function ticketTypeRemoval(options: MakingOptions): Service<'events', 'removeTic
       const event = found(await connection.get(keyspace.event.key(eventId)), 'event', eventId)
       const { succeeded } = await auditLog.administer({
         compare: [unchanged(key, closed.modRevision), unchanged(event.key, event.modRevision)],
-        // Rewrite the event unchanged, so that an edit that has already read the ticket types retries.
+        // Write the event back with the same value. This forces a retry of any edit that has already read the ticket
+        // types.
         success: [remove(key), put(event.key, event.value)],
         entry: { actor: by.username, action: 'ticket-type-removed', subject: key, detail: { name } },
       })

@@ -12,8 +12,8 @@ import { closingWith, movingWith } from './moving-times'
 import { detailsChange } from './words'
 
 /**
- * Gives an event a new start, and records who thereby approved refunds. Its door time, end time, sales deadlines and pass
- * days move with it.
+ * Gives an event a new start time, and records the user as having approved refunds. The event's door time, end time,
+ * sales deadlines and pass days move with the start.
  * @throws Refusal `IN_THE_PAST`, `EDITED_MEANWHILE`, `NOT_ON_SALE` once cancelled
  */
 export function postponeEvent(
@@ -39,7 +39,7 @@ export function postponeEvent(
       doors: doors && time(doors),
       salesUntil: salesUntil && time(salesUntil),
     }
-    // If the event moves to before its sale opens, move the sale opening too.
+    // If the event would now take place before its sales open, move the opening of sales too.
     if (next.salesFrom && isNeverSold(withDetails(event, next))) next.salesFrom = time(next.salesFrom)
     const edited = detailsChange(event, next)
     const types = await readTypes(connection, eventId)

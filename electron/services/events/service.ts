@@ -28,9 +28,9 @@ type ReadFromReplica =
 /** Creates and edits events while sales continue. No hold can miss an edit. */
 export interface EventService extends Service<'events', Exclude<ProcedureName<'events'>, ReadFromReplica>> {
   readonly cancellations: Cancellations
-  /** An edit that changes an event's start waits for `listener`, as does any retry of that edit. */
+  /** An edit that changes an event's start time waits for `listener` to finish. So does any retry of that edit. */
   onNewStart(listener: NewStartListener): void
-  /** `guard` may refuse an event's removal. */
+  /** Registers a `guard` that can refuse an event's removal. */
   beforeRemoval(guard: RemovalGuard): void
 }
 
@@ -88,9 +88,9 @@ export function createEvents(options: EventsOptions): EventService {
     setCapacity: (by, step) => setCapacity({ connection, replica, auditLog }, by, step),
 
     /**
-     * Cancels an event permanently. The same step closes its ticket types, which every hold compares. Existing holds are
-     * released next, so no basket with its tickets can be paid for. This terminal or another then refunds the orders one
-     * by one. A second call makes this terminal responsible for the refunds.
+     * Cancels an event permanently. The same transaction closes its ticket types, which stops any new hold. Existing
+     * holds are released next, so no basket with the event's tickets can be paid for. This terminal or another then
+     * refunds the orders one by one. A second call makes this terminal responsible for the refunds.
      */
     async cancel(by, { eventId, reason }) {
       const cancelled = await editEvent(options, by, eventId, value => {

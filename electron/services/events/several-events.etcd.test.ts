@@ -34,7 +34,7 @@ beforeEach(async () => {
   south = await venue.start('T02')
 })
 
-/** Seats 0 and 1 of the cancelled event, and the first `others` of the other event. */
+/** Holds seats 0 and 1 at the cancelled event, and the first `others` seats at the other event. */
 const holdBoth = async (others = 1) => {
   const sale = newSale()
   const wanted = [

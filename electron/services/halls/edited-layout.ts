@@ -13,7 +13,7 @@ import { editorOf } from './listing'
 /** A layout as just read from the cluster for its editor. */
 export interface EditedLayout {
   hall: Hall
-  /** The versions of all layouts of the hall. */
+  /** The versions of all the hall's layouts. */
   all: PlanVersion[]
   versions: PlanVersion[]
   draft: PlanVersion | undefined
@@ -79,7 +79,7 @@ export async function readPlan(connection: Connection, text: PlanTextRef): Promi
   try {
     json = unpackPlan(pieces)
   } catch {
-    // The schema validation below rejects it.
+    // The schema validation below rejects unparsable text.
   }
   const { data, error } = hallPlan.safeParse(json)
   if (data) return data

@@ -69,7 +69,7 @@ const retired = (version: PlanVersion): PlanVersion => ({ ...version, state: 're
 /**
  * Each transaction checks that no one else has written a section since the slots were allocated, so two seats never share
  * a slot.
- * @returns undefined if that check fails
+ * @returns undefined if someone has
  */
 async function storeSections(
   { connection, replica }: HallsOptions,

@@ -11,8 +11,8 @@ export interface AgencyAt {
 }
 
 /**
- * The agencies that have, or had, a quota for a performance. For an unloaded event, lists only those whose quota was
- * handed out, and omits the places.
+ * The agencies that have, or had, a quota for a performance. If the event is not loaded, the places are omitted and only
+ * agencies whose quota was handed out are listed.
  */
 export function agenciesAt(state: ReplicaState, eventId: string): AgencyAt[] {
   const event = state.inventories.get(eventId)?.event?.value ?? {}

@@ -9,7 +9,7 @@ import { type EventInventory, holdRulesOf, placeAt, type ReplicaState, shownStat
 
 export type HeldPlace = { eventId: string; areaId: string; slot: number; why: BlockWhy }
 
-/** The house seats, by area and number. Excludes places kept for a lost sale or a move. */
+/** The house seats, sorted by area and number. Excludes places kept for a lost sale or a move. */
 export function heldPlaces({ inventories }: ReplicaState, eventId: string): HeldPlace[] {
   return [...(inventories.get(eventId)?.areas ?? [])].flatMap(([areaId, { claims }]) =>
     [...claims.blocks]
@@ -19,7 +19,7 @@ export function heldPlaces({ inventories }: ReplicaState, eventId: string): Held
   )
 }
 
-/** The `places` now due for release under their hold kind's rule. A block with its own expiry time follows that instead. */
+/** The `places` that are now due for release under their hold kind's rule. A block's own expiry time overrides the rule. */
 export function dueAmong(
   state: ReplicaState,
   event: Event,
@@ -84,7 +84,10 @@ function partsOf(rule: HoldRule['whenSoldOut'], areaId: string, zone: string | u
   return { never: [], section: [section], price: [price], either: [section, price] }[rule]
 }
 
-/** The sections and price zones that have made a sale, and have no ordinary place that is available or merely in a basket. */
+/**
+ * The sections and price zones that have sold out: they have had a sale, and no ordinary place is available or merely in
+ * a basket.
+ */
 function soldOutParts({ areas }: EventInventory): Set<string> {
   const [selling, open] = [new Set<string>(), new Set<string>()]
   for (const [areaId, kept] of areas) {

@@ -58,7 +58,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
   }
 }
 
-/** Releases due holds whose kind is set to release automatically. Every till tries, and one succeeds. */
+/** Releases the holds that are due, if their kind is set to release automatically. Every till tries, and one succeeds. */
 export function releaseByRules(options: TerminalParts & { selling: SellingService }): BackgroundJob {
   const { replica, clock, selling } = options
   async function work() {

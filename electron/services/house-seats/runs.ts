@@ -30,8 +30,8 @@ export function restOfRun({ replica, clock }: Uses<'replica' | 'clock'>, event: 
 }
 
 /**
- * The step's equivalent places at another performance that pass one of `tests`: the same seats, or the same number of
- * standing places. Earlier tests take priority.
+ * Finds the places at another performance that correspond to the step's places: the same seats, or the same number of
+ * standing places. Each must pass one of `tests`, and earlier tests take priority.
  */
 function samePlaces(
   state: ReplicaState,

@@ -1,7 +1,7 @@
 /**
  * Distributes runs of adjacent places among parties. The largest party goes first, into the shortest run that fits it. A
- * party that fits nowhere gets the leftovers at the end, so that it does not split another party.
- * @returns the places of each party, in the order of `sizes`
+ * party that fits nowhere is seated last in the leftover places, so that it does not split another party.
+ * @returns each party's places, in the order of `sizes`
  */
 export function seatParties<Place>(
   stretches: readonly (readonly Place[])[],
@@ -21,7 +21,7 @@ export function seatParties<Place>(
   }))
 }
 
-/** Like `seatParties`, but a guest who already has places first gets the end of an adjacent run. */
+/** Like `seatParties`, but guests who already have places are first given the end of a run next to those places. */
 export function seatGuests<Place extends Own, Own>(
   stretches: readonly (readonly Place[])[],
   guests: readonly { count: number; beside: readonly Own[] }[],

@@ -180,7 +180,7 @@ export function createQuotas(
         if (elsewhere?.agency !== agency || lostIn.length === 0) continue
         await selling
           .paidByAgency(by, { orderId, operationId: `${orderId}.${operationId}`, lostIn })
-          // A till has just settled it.
+          // A till has just settled this order.
           .catch((error: unknown) => isRefusal(error, 'EDITED_MEANWHILE') || Promise.reject(error))
       }
     },

@@ -14,7 +14,7 @@ import { isNewer } from '../../platform/installation/versions'
 import type { Uses } from '../../terminal/uses'
 import { sharedLine } from './shared-line'
 
-/** The current file and the previous one: 5 to 10 MiB, which a till can read in time to respond. */
+/** The current log file and the previous one. They total 5 to 10 MiB, which a till can read in time to respond. */
 const filesAtMost = 2
 
 const byNumber = new Intl.Collator('en', { numeric: true }).compare

@@ -24,7 +24,7 @@ const withoutPeople = (text: unknown) =>
     .slice(0, charactersAtMost)
 
 /**
- * Reduces a log line, already free of secrets, to the fields that may leave the till.
+ * Reduces a log line to the fields that are allowed to leave the till. Secrets have already been removed.
  * @returns undefined if the line is truncated or below the `info` level
  */
 export function sharedLine(text: string): LogLine | undefined {

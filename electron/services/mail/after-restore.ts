@@ -35,7 +35,8 @@ async function doubtWaiting({ connection, clock }: MailRestoreDependencies, revi
   const hasServer = (await connection.get(keyspace.config.mail.key())) !== undefined
   for await (const { key } of onShelf(connection, 'waiting')) {
     const found = await readMail(connection, key)
-    // Without a server nothing can have been sent, unless an earlier attempt shows that one was configured.
+    // If no server is configured, nothing can have been sent, unless an earlier attempt shows that there used to be a
+    // server.
     if (found && found.modRevision <= revision && (hasServer || found.value.tries > 0))
       await replaceMail(
         connection,

@@ -21,7 +21,7 @@ export async function sendAgain(options: ResendDependencies, name: MailName): Pr
   await liftStops(options)
 }
 
-/** Clears all retry delays. @param states messages in these states are resent, unless they have been marked as resolved */
+/** Clears all retry delays. @param states messages in these states are sent again, unless they have been marked as resolved */
 export async function sendAllAgain(options: ResendDependencies, states: readonly MailState[]): Promise<void> {
   const { connection, clock } = options
   const keys: string[] = []

@@ -27,8 +27,8 @@ export async function bounceIn(source: Uint8Array): Promise<{ key: string; answe
 }
 
 /**
- * Polls the sender's mailbox for bounces and unsubscribe requests, a minute after this till sends something and then at
- * increasing intervals. It never modifies the mailbox, which staff may also use.
+ * Polls the sender's mailbox for bounces and unsubscribe requests. Polling starts a minute after this till sends
+ * something, and continues at increasing intervals. The mailbox is never modified, because staff may also use it.
  */
 export function watchMailbox(options: Omit<Courier, 'signal' | 'smtp'> & { password: Password }) {
   const { connection, replica, clock, log, silenceMs, password } = options

@@ -21,7 +21,7 @@ import { readerOf } from './readers'
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))
 const releasedMail = mailKind('reservation-released', mailedOrder)
 
-/** No email is needed if the customer cancelled it at the kiosk or the waiting list ended its offer. */
+/** No email is needed if the customer cancelled the reservation at the kiosk, or if a waiting-list offer ended. */
 const isReleasedByVenue = ({ action, by, operationId }: OrderStep) =>
   isAction(action, 'reservation-let-go') && by !== windowSeller && !operationId.startsWith('offer-ended.')
 

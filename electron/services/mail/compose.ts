@@ -20,7 +20,10 @@ export function framed(
   return { ...letter, body: [text.greeting(name && oneLine(name)), ...letter.body, closing] }
 }
 
-/** Stable across retries, so that mailboxes can detect duplicates. It contains the key, so that bounces can be traced. */
+/**
+ * The id is stable across retries, so that mailboxes can detect duplicates. It contains the message's key, so that
+ * bounces can be traced.
+ */
 const messageIdOf = (key: string, sender: string) =>
   `<ticketcd.${Buffer.from(key).toString('base64url')}@${sender.split('@')[1]}>`
 

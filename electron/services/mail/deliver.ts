@@ -80,8 +80,8 @@ export async function deliver(
 }
 
 /**
- * Limit and password failures are unrelated to the message, so it keeps its place in the queue. A server may reject the
- * sender for one message only, so a different message is tried first when sending resumes.
+ * Limit and password failures are unrelated to the message, so it keeps its place in the queue. A server might reject the
+ * sender for just this message, so a different message is tried first when sending resumes.
  */
 function waitingAfter(problem: MailProblem, message: StoredMail, nowMs: number, stopMs: number): StoredMail {
   const { cause } = problem

@@ -34,7 +34,7 @@ function causeOf(failure: SmtpError): MailCause {
 
 export const withoutAddresses = (words: string): string => words.replace(/\S+@\S+/g, '…')
 
-/** Enhanced status codes (RFC 3463) that mean the same at every stage of the SMTP session, without their first digit. */
+/** Enhanced status codes (RFC 3463) that mean the same at every stage of the SMTP session. The first digit is omitted. */
 const statuses: Partial<Record<string, MailCause>> = {
   '1.7': 'sender',
   '1.8': 'sender',
@@ -48,7 +48,10 @@ const statuses: Partial<Record<string, MailCause>> = {
   '7.30': 'no-passwords',
 }
 
-/** Distinguishes problems with this message from those with the venue's account, by the response text if the status is vague. */
+/**
+ * Determines whether the problem is with this message or with the venue's account. Uses the response text if the status
+ * is vague.
+ */
 function causeOfAnswer({ code, command = '', response }: SmtpError, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []
@@ -72,5 +75,8 @@ function causeOfAnswer({ code, command = '', response }: SmtpError, reply: numbe
   return isPolicy && !/recipient/i.test(words) ? 'sender' : 'recipient'
 }
 
-/** The server's certificate is always verified, against the venue's own certificate if one is configured. */
+/**
+ * The server's certificate is always verified. If the venue has configured its own certificate, that certificate is
+ * trusted instead.
+ */
 export const trustOf = ({ certificate }: Server) => (certificate ? { ca: certificate } : {})

@@ -73,8 +73,8 @@ export function letterParts(
     },
 
     /**
-     * The amount due for a reservation, and the deadline. A reservation with a deposit does not expire. For an invoice,
-     * this is only used after a correction.
+     * The amount due for a reservation, and the deadline. A reservation with a deposit does not expire. Invoices use this
+     * text only after a correction.
      */
     terms(order: Order): EmailBlock[] {
       const { number, currency, invoice } = order

@@ -59,7 +59,7 @@ async function listOf(sources: MailListDependencies, messages: readonly StoredMa
   }
 }
 
-/** Messages do not store the customer's address, which after a merge may differ from the one the message was sent to. */
+/** A message does not store the customer's address. After a merge, the current address may not be the one that it was sent to. */
 async function mayHaveGoneElsewhere(
   { connection }: MailListDependencies,
   { state, address, username }: StoredMail,

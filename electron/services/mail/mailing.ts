@@ -16,7 +16,7 @@ export interface MailSetup {
   server: Server | undefined
   serverRevision: number
   mailing: StoredMailing
-  /** Succeeds if neither has changed since it was read. */
+  /** Comparisons that pass if neither the server nor the status has changed since they were read. */
   unchanged: Compare[]
 }
 

@@ -15,7 +15,7 @@ const papersIn = (kvs: readonly KeyValue[]): StoredMail[] =>
     .filter(({ kind }) => kind === 'order')
     .sort((a, b) => b.queuedAt.localeCompare(a.queuedAt))
 
-/** The messages that carried an order's documents, the newest first. */
+/** The messages that carried an order's documents, newest first. */
 export const papersMailed = async (connection: Connection, orderId: string): Promise<StoredMail[]> =>
   papersIn(await allUnder(connection, keyspace.mail.prefix(orderId)))
 
@@ -27,7 +27,7 @@ export const hasBounced = async (connection: Connection, orderId: string): Promi
 export const isInDoubt = ({ state, problem }: StoredMail): boolean =>
   state === 'bounced' || problem?.cause === 'withdrawn'
 
-/** For each order, the last message that sent its documents to a typed address, unless that address may be wrong. */
+/** For each order, the last message that sent its documents to a manually entered address. Addresses in doubt are skipped. */
 export async function typedMailsOf(
   connection: Connection,
   orderIds: readonly string[],
@@ -50,7 +50,7 @@ export async function typedMailsOf(
 export const typedAddressOf = async (connection: Connection, orderId: string): Promise<string | undefined> =>
   (await typedMailsOf(connection, [orderId])).get(orderId)?.address
 
-/** The address for emails about an order: the one typed for it, falling back to the buyer's. */
+/** The address for emails about an order: the address entered for the order, or else the buyer's. */
 export async function addressOfOrder(
   sources: Uses<'connection' | 'replica'>,
   { orderId, buyer: username, seller }: Pick<Order, 'orderId' | 'buyer' | 'seller'>,
@@ -59,7 +59,10 @@ export async function addressOfOrder(
   return (await readerOf(sources, { username, address, shop: seller })).address
 }
 
-/** What is left of a message after its retention period. An order's typed address stays while updates may be needed. */
+/**
+ * What is left of a message after its retention period. An address entered for an order is kept while updates might still
+ * be needed.
+ */
 export async function afterItsTime(
   { connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>,
   message: StoredMail,

@@ -25,7 +25,7 @@ export interface EmailContent {
 export interface MailRecipient {
   /** Undefined if the message has only an address. */
   username?: string | undefined
-  /** Set if only this shop vouches for the address. The email may then mention only that shop's orders. */
+  /** Set if only this shop vouches for the address. The email must then mention only that shop's orders. */
   shop?: string | undefined
   /** Staff read previews in the outbox, so a preview must hide anything meant only for the recipient. */
   isPreview?: boolean
@@ -45,22 +45,22 @@ export interface MailTemplate {
 export interface NewMail<Data> {
   /** Derived from the cause, such as `soon.<eventId>`. An id is remembered for 30 days after its message is sent. */
   mailId: string
-  /** A user's address and language are looked up when the message is sent. A typed address takes precedence over the user's. */
+  /** A user's address and language are looked up when the message is sent. A manually entered address overrides the user's. */
   to: { username: string; address?: string | undefined } | { address: string; username?: string | undefined }
   /** Ids and figures only. Names and addresses must not go here, because erasing a person does not check this field. */
   data: Data
   /** The current time, as an instant. */
   at: string
   /**
-   * The delivery deadline, such as the start of the performance. The earliest deadline is sent first. Omit it if someone
-   * is waiting for the message, such as a code: messages without a deadline have top priority.
+   * The delivery deadline, such as the start of the performance. The message with the earliest deadline is sent first.
+   * Messages without a deadline have top priority, so omit it if someone is waiting, for example for a code.
    */
   neededBy?: string | undefined
   /** The message is dropped if it has not been sent by this time. */
   notAfter?: string | undefined
   /** The order on which the message is listed. Required if the message has no user. */
   orderId?: string | undefined
-  /** The seller of the orders concerned. If that shop registered the user, the message may go to their unconfirmed address. */
+  /** The seller of the orders concerned. If that shop registered the user, the message can be sent to their unconfirmed address. */
   shop?: string | undefined
   /** This message's address replaces the buyer's for updates about the order. */
   isCorrection?: boolean | undefined
@@ -68,7 +68,7 @@ export interface NewMail<Data> {
   isNameless?: boolean | undefined
   /** Fallback for a recipient who has not chosen a language. */
   language?: string | undefined
-  /** The till that should send it, if it can. */
+  /** The preferred till for sending the message. */
   terminalId?: string | undefined
 }
 

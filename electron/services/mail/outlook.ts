@@ -11,7 +11,7 @@ export interface OutlookSources extends Uses<'connection' | 'replica' | 'clock' 
   queue: MailQueue
 }
 
-/** The share of the daily limit that notifications leave for messages that someone is waiting for. */
+/** The share of the daily limit that is reserved for messages that someone is waiting for. Notifications cannot use it. */
 const keptFree = 0.04
 /** The time per message that a forecast assumes. */
 const paceMs = 2_000
@@ -60,7 +60,10 @@ export async function readOutlook(sources: OutlookSources, abouts: readonly stri
   })
 }
 
-/** Simulates sending the queue. If the server has reached its limit, the number it accepted is taken as its daily limit. */
+/**
+ * Simulates sending the queue. If the server has reached its daily limit, the limit is assumed to be the number of
+ * messages that it accepted.
+ */
 function forecast(standing: Awaited<ReturnType<typeof readStanding>>, nowMs: number): Map<string, number> {
   const { server, stop, waiting } = standing
   const expected = new Map<string, number>()

@@ -6,13 +6,13 @@ import { indexed, instantAt, keptMs, mailAbout, type VersionedMail } from './sto
 export const dayMs = 86_400_000
 
 export interface QueueState {
-  /** In sending order. */
+  /** The pending messages, in the order in which they will be sent. */
   waiting: VersionedMail[]
-  /** When the server accepted each message in the last 24 hours, oldest first. */
+  /** The times at which the server accepted messages in the last 24 hours, oldest first. */
   takenMs: number[]
 }
 
-/** Whether someone is waiting for the message, such as a code or tickets. */
+/** Whether someone is waiting for the message, as with a code or tickets. */
 export const isAwaited = ({ value }: VersionedMail): boolean => value.neededBy === undefined
 
 export const lapsesMs = ({ value: { notAfter, queuedAt } }: VersionedMail): number =>
@@ -85,7 +85,7 @@ export function followQueue({ connection, replica, clock }: Uses<'connection' | 
           throw error
         }),
       ),
-    /** Marks a message as stale when this till has changed it or found it changed, since the watch may lag behind. */
+    /** Marks a message as stale after this till changes it or finds that it has changed. The watch may lag behind. */
     outdate: ({ value }: VersionedMail) => void changed.add(value.about),
     close,
   }

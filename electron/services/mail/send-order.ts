@@ -58,7 +58,7 @@ export async function sendOrders(
       if (!isRefusal(error, 'NO_MAIL_ADDRESS') && !isRefusal(error, 'ORDER_IS')) throw error
       unwritten.add(wanted.order.orderId)
     })
-  // Build all messages before queueing any, because sending would slow down the build.
+  // Build all messages before queueing any, because sending would slow down building the rest.
   const messages: OrderMailMessage[] = []
   for (let from = 0; from < all.length; from += perStep)
     for (const message of await Promise.all(all.slice(from, from + perStep).map(orNone)))
@@ -78,7 +78,7 @@ async function queueTogether(
   const success = messages.map(({ op }) => op)
   if ((await options.auditLog.administer({ compare, success, entry, moreEntries })).succeeded)
     for (const message of messages) await message.settleEarlier()
-  // Another till has just queued some of them.
+  // Another till has just queued some of these messages.
   else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])
 }
 

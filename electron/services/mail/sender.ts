@@ -34,7 +34,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   /** Irreversible steps use the slowest till's clock, so that one wrong clock cannot drop messages early. */
   const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
 
-  /** Calls `act` for each message that has been due for `afterMs`. @returns when to check `shelf` again */
+  /** Calls `act` for each message that has been due for `afterMs`. @returns when to check the `shelf` folder again */
   async function each(
     shelf: MailFolder,
     afterMs: number,
@@ -56,13 +56,16 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     void (await replaceMail(connection, found, await afterItsTime(options, found.value)))
   const doubt = becomes(message => ended(message, 'uncertain', clock.now(), { cause: 'cut-off' }))
 
-  /** The earliest time at which this till may try to send. @param roomMs when the daily limit next allows a notification */
+  /**
+   * The earliest time at which this till is allowed to try sending. @param roomMs when the daily limit next allows a
+   * notification
+   */
   function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number): number {
     const { kind, tries, queuedAt, dueAt = queuedAt, terminalId: first = terminalId } = found.value
     // Leave message kinds from a later release to the tills running that release.
     if (!writers.some(writer => writer.kind === kind)) return Number.POSITIVE_INFINITY
-    // A message that someone is waiting for gets one attempt during a pause, except after a wrong password, which could
-    // lock the account.
+    // If someone is waiting for a message, it gets one attempt even during a pause. The exception is a wrong password,
+    // because another attempt could lock the account.
     const stops = stopsAt(setup.mailing, terminalId).filter(
       ({ cause, at }) => !(isAwaited(found) && tries === 0 && queuedAt > at) || blamed[cause] === 'password',
     )
@@ -80,7 +83,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   async function sendNext(): Promise<number | undefined> {
     if (!(await password.unlock(settingOf(replica.state, 'mail'))))
       return each('waiting', keptMs + aheadMs(), drop)
-    // Read the queue first, so that a message just requeued by another till is seen together with that till's pause.
+    // Read the queue first. If another till has just requeued a message, its pause will then be seen too.
     const { waiting, takenMs } = await queue.read()
     if (waiting.length === 0) return Number.POSITIVE_INFINITY
     const setup = await readSetup(connection)

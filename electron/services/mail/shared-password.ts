@@ -10,10 +10,10 @@ import { changeMailing, putMailing, readSetup } from './mailing'
 
 const { audit, ledger: sequences, config } = keyspace
 
-/** How long running tills' watches have to catch up before the history is compacted. */
+/** The time allowed for running tills' watches to catch up before the history is compacted. */
 export const historyKeptMs = 60_000
 
-/** Whether this till wrote the given revision. If so, a binary search finds a record with that revision in its audit trail. */
+/** Whether this till wrote the given revision. Checked by a binary search of its audit trail for a record with that revision. */
 export async function wasSavedHere(
   { connection, terminalId }: Uses<'connection' | 'terminalId'>,
   revision: number,
@@ -31,8 +31,8 @@ export async function wasSavedHere(
 }
 
 /**
- * Below format version 5, all tills share the password through the cluster. After an upgrade, this removes it in two
- * steps: from the setting and new backups, then from the history. Any till may perform either step.
+ * Below format version 5, all tills share the password through the cluster. After an upgrade, this removes the password
+ * in two steps: first from the setting and new backups, then from the history. Any till can perform either step.
  * @returns the delay before the next step
  */
 export async function removeSharedPassword({

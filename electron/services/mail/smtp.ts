@@ -20,7 +20,7 @@ interface Handover {
   signal: AbortSignal
 }
 
-/** Overall timeout, in inactivity timeouts, for a server that keeps responding but never finishes. */
+/** The overall timeout for a server that keeps responding but never finishes, as a multiple of the inactivity timeout. */
 const silencesAtMost = 4
 
 /** How long a connection stays open for the next message. */

@@ -6,10 +6,10 @@ import { instantAt, pauseMs } from './store'
 
 type MailStopDependencies = Uses<'connection' | 'clock' | 'terminalId'>
 
-/** How long a till pauses sending after finding the server or the cluster unreachable. */
+/** How long a till pauses sending after it fails to reach the server or the cluster. */
 export const restMs = 30_000
 
-/** The source of each failure that would also affect the next message. */
+/** What is to blame for each kind of failure that would also affect the next message. */
 export const blamed: Partial<Record<MailCause, 'account' | 'password' | 'way'>> = {
   limit: 'account',
   sender: 'account',

@@ -9,7 +9,7 @@ import { mailWrites } from './outbox'
 
 export type VersionedMail = Versioned<StoredMail>
 
-/** The longest a message may stay pending, and how long its address is retained afterwards. */
+/** How long a message can stay pending, and how long its address is retained afterwards. */
 export const keptMs = 30 * 86_400_000
 
 /** Exponential backoff: one minute, doubling with each attempt, up to an hour. */
@@ -87,7 +87,7 @@ export async function changeMail(
   throw new Refusal('EDITED_MEANWHILE', { what: key })
 }
 
-/** The message in a final state, which no till changes automatically. It is next due at the end of its retention period. */
+/** Returns the message in a final state, which no till changes automatically. It is next due when its retention period ends. */
 export const ended = (
   message: StoredMail,
   state: Exclude<MailState, 'waiting' | 'sending'>,
@@ -123,7 +123,7 @@ export const settled = (message: StoredMail): StoredMail | undefined =>
     ? { ...message, isSettled: true }
     : undefined
 
-/** Strips an old message: its order still shows when it was sent, but not the address. Messages without an order are deleted. */
+/** Removes an old message's address. Its order still shows when it was sent. Messages without an order are deleted. */
 export function forgotten({ address: _address, dueAt: _dueAt, ...kept }: StoredMail): StoredMail | undefined {
   if (kept.about === kept.username) return undefined
   // The server's response often contains the address.

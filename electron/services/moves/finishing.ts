@@ -10,7 +10,7 @@ import type { TerminalParts } from '../../terminal/uses'
 import { fitTogether, type MoveLimits, type OrderMove, orderMoves } from './order-steps'
 import { type Claimed, ownerOf, type PerformanceToMove, readOwners, readPerformance } from './reading'
 
-/** Completes moves with too many orders for one transaction, whether this terminal or a stopped one started them. */
+/** Completes moves that have too many orders for one transaction. Handles this terminal's moves and those of stopped terminals. */
 export interface Finishing extends BackgroundJob {
   /** Moves the remaining parties and closes the event's move. Anything that cannot be done now is left to a later `look`. */
   finish(eventId: string): Promise<void>
@@ -31,7 +31,7 @@ export function createFinishing(options: FinishingOptions): Finishing {
     }
   }
 
-  /** A `look` may pick up a move that a manager is waiting for. They share one run to avoid a race. */
+  /** A background `look` may pick up a move that a manager is waiting for. Both callers share one run, to avoid a race. */
   const running = new Map<string, Promise<void>>()
 
   function finish(eventId: string): Promise<void> {
@@ -101,8 +101,8 @@ async function goOn(
 }
 
 /**
- * The old seat whose customer this block is reserved for, unless the ticket was refunded. A customer who bought that seat
- * after the move keeps it.
+ * Finds the old seat of the customer for whom this block is reserved. Empty if their ticket was refunded. A customer who
+ * bought the old seat after the move stays in it.
  */
 function guestFor({ claims }: PerformanceToMove, block: Claimed): [string, Slot][] {
   const left = seatLeftFor(block.claim)

@@ -37,7 +37,7 @@ export async function movedGuests(
     .flatMap(order => {
       const tickets = movedTickets(order, event.eventId)
       const last = order.moves?.findLast(({ eventId }) => eventId === event.eventId)
-      // Printing a ticket on its own makes this id obsolete, so the id includes the number of tickets left to print.
+      // The id includes the number of tickets left to print, so that it changes when a ticket is printed separately.
       const printId = `${last?.operationId}.${tickets.filter(({ isOwed }) => isOwed).length}`
       return tickets.length > 0 ? [{ owner: ownerOf(order), printId, tickets }] : []
     })

@@ -20,8 +20,8 @@ const rangesAtMost = 16
 
 /**
  * Asserts that no claim on these places was created or changed after `revision`. Other seats can still be sold
- * concurrently, except between places that had to be merged into one range. A range compare does not detect deleted
- * claims, so a caller that moves a ticket must also compare its order.
+ * concurrently, unless they lie between places that had to be merged into one range. A range comparison does not detect
+ * deleted claims, so a caller that moves a ticket must also compare its order.
  */
 function noNewClaims(
   { eventId, revision }: { eventId: string; revision: number },
@@ -57,9 +57,9 @@ export interface NewSeat {
 }
 
 /**
- * The transaction that switches a performance to its new plan. It also moves the orders if they fit. Otherwise it
- * reserves their new seats and leaves the move open.
- * @throws Refusal `NOT_MOVED` if it is still too large; `UPDATE_NEEDED`
+ * The transaction that switches a performance to its new plan. It also moves the orders if they fit in the transaction.
+ * Otherwise it reserves their new seats and leaves the move open.
+ * @throws Refusal `NOT_MOVED` if the transaction is still too large; `UPDATE_NEEDED`
  */
 export function moveStep(
   options: Uses<'terminalId' | 'clock'> & MoveLimits,
@@ -130,8 +130,8 @@ function keep(by: Actor, eventId: string, { from, to }: NewSeat): Op {
 }
 
 /**
- * Writes the areas and blocks. Every ticket type is rewritten so that holds based on the old plan fail (blocks compare
- * their area instead). Removing a standing area also removes its ticket types.
+ * Writes the areas and blocks. Every ticket type is rewritten so that holds based on the old plan fail. Concurrent blocks
+ * check their area's revision instead. Removing a standing area also removes its ticket types.
  */
 function inventoryWrites(by: Actor, { before, after, target, standing, lifted, held }: Survey): Op[] {
   const { eventId } = before.event
@@ -152,7 +152,7 @@ function inventoryWrites(by: Actor, { before, after, target, standing, lifted, h
   ]
 }
 
-/** Asserts that the event, its areas and ticket types, the plan and the claims that the survey relies on are unchanged. */
+/** Asserts that everything the survey relies on is unchanged: the event, its areas and ticket types, the plan and the claims. */
 function asSurveyed(survey: Survey, newSeats: readonly NewSeat[]): Compare[] {
   const { before, after, target, fateOf, lifted, held } = survey
   const { revision, kv, event } = before

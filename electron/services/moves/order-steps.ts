@@ -38,7 +38,7 @@ export function weightOf(ops: readonly Op[]): Weight {
   return { ops: ops.length, bytes: ops.reduce((sum, op) => sum + bytesOf(op) + bytesBeside.op, 0) }
 }
 
-/** etcd allows 1.5 MiB and 128 compares. The more compares a transaction has, the fewer writes it can nest. */
+/** etcd allows 1.5 MiB and 128 comparisons. The more comparisons a transaction has, the fewer writes it can nest. */
 const atMost = { bytes: 1_300_000, orderWithClaims: 1_500_000, opsBesideOrders: 2_400, opsAlone: 4_050 }
 
 export interface MoveLimits {

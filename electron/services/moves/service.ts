@@ -27,7 +27,7 @@ interface MovesOptions extends TerminalParts, MoveLimits {
   buyers: BuyerLookup
 }
 
-/** How many times a move is planned before giving up, when tills keep selling or changing something it relies on. */
+/** How many times to plan a move before giving up, if tills keep selling or changing data that the move relies on. */
 const tries = 12
 
 export function createMoves(options: MovesOptions): Moves {

@@ -64,7 +64,8 @@ export function surveyOf(
     if (!next) return 'displaced'
     const [oldSeat, seat] = [before.seating.at(place), after.seating.at(place)]
     if (oldSeat && seat && isWheelchair(oldSeat) !== isWheelchair(seat)) return 'displaced'
-    // Wheelchair spaces are scarce. If one in use now overlaps an occupied seat, the customer in that seat moves.
+    // Wheelchair spaces are scarce. If an occupied space now overlaps an occupied seat, the customer in the seat is
+    // moved.
     if (seat && !isWheelchair(seat) && seat.sameSpot.some(isInUse)) return 'displaced'
     return saySame(old, next) ? 'stays' : 'relabelled'
   }

@@ -10,7 +10,7 @@ import { guestsOf, lastReseating, type NotifiedCustomer, ordersFor } from './gue
 import type { Subscribers } from './subscribers'
 import { placesLeft } from './subscriptions'
 
-/** The version of an event's cause that applies to this customer, if any. */
+/** Adapts an event's notification cause to this customer. Undefined if it does not apply to them. */
 function ownCause(
   { username, orders }: NotifiedCustomer,
   cause: NotificationCause,
@@ -19,7 +19,7 @@ function ownCause(
 ): NotificationCause | undefined {
   const { is } = cause.news
   if (orders.length === 0) return cause
-  // A typed address receives changes to its order, but no reminders.
+  // A manually entered address is notified of changes to its order, but gets no reminders.
   if (is === 'sale-ends' || (is === 'soon' && username === undefined)) return undefined
   const own = { ...cause, news: { ...cause.news, orderIds: orders.map(({ orderId }) => orderId) } }
   if (is !== 'reseated') return own
@@ -33,8 +33,8 @@ function ownCause(
 }
 
 /**
- * Notifies an event's customers and subscribers one by one, then writes `told:`. A till that takes over before then goes
- * through them all again, skipping those already notified.
+ * Notifies an event's customers and subscribers one by one, then writes the `told:` key. If another till takes over
+ * before the key is written, it goes through everyone again and skips those already notified.
  */
 export function followEvents(
   { connection, replica }: Uses<'connection' | 'replica'>,

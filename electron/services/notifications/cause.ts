@@ -5,7 +5,7 @@ export const minuteMs = 60_000
 export const hourMs = 60 * minuteMs
 /** How far ahead of a start or a deadline people are notified. */
 export const aheadMs = 24 * hourMs
-/** How long a past occurrence is still worth a notification. A box office may be closed over a weekend. */
+/** How long after something has happened it is still worth sending a notification. A box office may be closed over a weekend. */
 export const freshForMs = 72 * hourMs
 
 /** A reason to notify someone. Every till derives the same `id` for it, and a person gets one notification per id. */

@@ -94,7 +94,7 @@ export type Tell = (
   compare?: readonly Compare[],
 ) => Promise<boolean>
 
-/** A customer without a record has no inbox. Their email is stored under their first order as proof of notification. */
+/** A customer without a record has no inbox. The email sent to them is stored under their first order as proof of notification. */
 export const createTell =
   ({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>, deliver: Deliver): Tell =>
   async (guest, cause, compare = []) => {

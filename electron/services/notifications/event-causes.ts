@@ -27,7 +27,8 @@ export function eventCauses(
     add(
       { is: 'cancelled', ...about },
       cancellation.operationId,
-      // The emails report the refunds, so wait for those. But one card payment in progress must not delay every email.
+      // The emails report the refunds, so wait for the refunds to finish. The wait is limited, so that one pending card
+      // payment cannot delay every email.
       cancellation.done ? nowMs : Date.parse(cancellation.at) + minuteMs,
       Date.parse(cancellation.at) + freshForMs,
     )

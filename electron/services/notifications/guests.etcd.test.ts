@@ -69,7 +69,7 @@ const postpone = async (days: number) =>
     start: fromNow(days * dayMs),
   })
 
-/** The emails after two tills have started and run the notifier concurrently. */
+/** The emails that result when two tills start and run the notifier concurrently. */
 async function mailed() {
   await look(notifierOf(tills.north), notifierOf(tills.south))
   return letters()

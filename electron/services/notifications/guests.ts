@@ -9,7 +9,7 @@ import { addressFromShop, typedMailsOf } from '../mail'
 import { allOrders, orderIdsToRefund, orderIn, orderKey } from '../orders'
 import { addresseeAmong, linkedRecords } from './linked'
 
-/** One recipient with all their orders: either a customer record or a typed address. */
+/** One recipient with all their orders. A recipient is either a customer record or a manually entered address. */
 export type NotifiedCustomer = { orders: Order[] } & (
   | { username: string; address: string | undefined }
   | { username?: undefined; address: string }
@@ -43,8 +43,8 @@ export async function ordersFor(connection: Connection, event: Event): Promise<O
 }
 
 /**
- * The recipients for these orders: their buyers, and any typed addresses that received their documents. Each address is
- * one recipient, however many orders and records use it.
+ * The recipients for these orders: their buyers, and any manually entered addresses that received their documents. Each
+ * address counts as one recipient, however many orders and records use it.
  * @param subscribers additional recipients, with or without orders
  */
 export async function guestsOf(

@@ -12,7 +12,7 @@ import { wordingIn } from './wording'
 
 /** How many notifications a person sees. */
 const shownAtMost = 100
-/** Notifications beyond that limit are deleted at this age. Until then, their keys prevent duplicates. */
+/** Notifications beyond `shownAtMost` are deleted at this age. Until then, their keys prevent duplicates. */
 const keptForMs = 30 * 86_400_000
 
 /** A person's notifications include those of their merged duplicates. */
@@ -27,7 +27,7 @@ export interface Inboxes {
   ): AsyncGenerator<Inbox, void, void>
   /** @param notificationIds default: all. Unknown ids are ignored. */
   markRead(username: string, notificationIds?: readonly string[]): Promise<void>
-  /** Registers the lookup for revoked computers. Only this computer has that information, and training mode has none. */
+  /** Registers the lookup for revoked computers. The information is local to this computer, and is unavailable in training mode. */
   askForShutOut(shutOut: NonNullable<RevocationSource['shutOut']>): void
   close(): void
 }
@@ -97,8 +97,8 @@ export function createInboxes({
           const entries = await entriesOf(follower.usernames)
           const offLine = entries.flatMap(unreadOffLine)
           follower.offLine = offLine.map(({ till }) => till)
-          // The notice is obsolete once the till is back or its access is revoked. If this write fails, it is retried on
-          // the next heartbeat.
+          // The notice is obsolete once the till is back or its access has been revoked. A failed write is retried on the
+          // next heartbeat.
           const back = offLine.flatMap(({ till, id }) => (isSettled(till) ? id : []))
           if (back.length > 0) await inboxes.markRead(username, back).catch(() => {})
           for (const { notificationId, value } of entries) value.read ||= back.includes(notificationId)
@@ -114,7 +114,7 @@ export function createInboxes({
         ({ kv, value, notificationId, readOnly }, rank): Op[] => {
           if (rank >= shownAtMost && Date.parse(value.at) < clock.now() - keptForMs) return [remove(kv.key)]
           if (value.read || readOnly || notificationIds?.includes(notificationId) === false) return []
-          // The compare prevents an erased person's entry from being recreated.
+          // The comparison prevents an erased person's entry from being recreated.
           const success = [put(kv.key, keyspace.inbox.encode({ ...value, read: true }))]
           return [nested({ compare: [unchanged(kv.key, kv.modRevision)], success })]
         },

@@ -14,7 +14,7 @@ import { createNotifier } from './notifier'
 import { createNotifications, type Notifications } from './service'
 import { getsSalesMail } from './stopping'
 
-/** One email covers all of a customer's orders. Emails queued by a 0.10.0 till do not list them. */
+/** One email covers all of a customer's orders. Emails queued by a 0.10.0 till do not list the orders. */
 const namedOrders = z.array(z.object({ orderIds: z.array(z.string()) })).catch([])
 
 /** Provides the call list with the sending times of cancellation and postponement emails. */

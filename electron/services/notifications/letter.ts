@@ -129,7 +129,7 @@ const isLessenedBy = ({ is, eventId }: NotificationContent, order: Order): boole
   keptLines(order).every(line => line.eventId !== eventId) &&
   keptLines(order).length > 0
 
-/** The news, its consequences for the recipient, and the performance with their seats. */
+/** The email's content: the news, what it means for the recipient, and the performance with the recipient's seats. */
 export async function blocksOf(
   sources: NotificationMailDependencies,
   { told, orders }: NotificationPart,

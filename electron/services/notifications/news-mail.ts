@@ -7,11 +7,11 @@ import { hourMs, minuteMs, type NotificationCause } from './cause'
 /** The email that goes with one or more notifications. */
 export const newsMail = mailKind('news', z.array(news))
 
-/** Like `newsMail`, for news that release 0.10.0 has no text for. Its tills leave this kind to newer ones. */
+/** Like `newsMail`, for news that release 0.10.0 has no text for. Tills running 0.10.0 leave these emails to newer tills. */
 export const laterNewsMail = mailKind('later-news', z.array(news))
 const laterNews: readonly NotificationContent['is'][] = ['places-back', 'circular', 'refunded']
 
-/** This news never becomes outdated, so its email may wait for as long as the outbox allows. */
+/** This news never becomes outdated, so its email can wait for as long as the outbox allows. */
 const lasting: readonly NotificationContent['is'][] = ['cancelled', 'refunded']
 const unhurriedMs = 365 * 24 * hourMs
 
@@ -29,7 +29,7 @@ type NotificationEnvelope = Pick<
   'to' | 'at' | 'orderId' | 'language' | 'shop'
 >
 
-/** Queues one email for these causes, under the id of the first. */
+/** Queues one email for these causes, using the first cause's id. */
 export function queueNews(
   causes: readonly [NotificationCause, ...NotificationCause[]],
   envelope: NotificationEnvelope,

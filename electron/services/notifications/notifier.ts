@@ -23,8 +23,9 @@ interface NotifierOptions extends SilentTillsOptions, Uses<'connection' | 'log'>
 }
 
 /**
- * The running till with the lowest id among those that can notify is on duty. This is only an optimisation: if two tills
- * both act, their transactions prevent duplicates. No till is on duty while generated data is still being loaded.
+ * Of the running tills that can send notifications, the one with the lowest id is on duty. This is only an optimisation:
+ * if two tills both act, their transactions prevent duplicates. No till is on duty while generated data is still being
+ * loaded.
  */
 function isOnDuty(state: ReplicaState, terminalId: string): boolean {
   if (settingOf(state, 'populate') || settingOf(state, 'demo')?.users.length === 0) return false

@@ -43,7 +43,7 @@ async function edit(change: object) {
   await tills.north.events.edit(tills.north.seller, { eventId, seen, wanted: { ...seen, ...change } })
 }
 
-/** Ada has five orders, and Ben a subscription. */
+/** Ada has five orders, and Ben has a subscription. */
 async function guests() {
   for (const slot of [0, 1, 2, 3, 4]) await sell(slot, 'ada')
   await subscribe('ben')
@@ -56,7 +56,7 @@ interface Trigger {
   hears?: string[]
   mailed?: string[]
   paper?: PrinterMonitor
-  /** Sets the venue up, without a cause yet. */
+  /** Sets up the venue, without yet causing a notification. */
   before(): Promise<unknown>
   cause(): unknown
 }

@@ -9,7 +9,7 @@ import { hourMs, isDue, type TimedCause } from './cause'
 import { causesAtOnce, type Deliver, forAll } from './deliver'
 import { orderCauses } from './order-causes'
 
-/** A buyer's other reminders of the same kind go into the same email if they are due this soon. */
+/** A buyer's other reminders of the same kind go into the same email if they are due within this time. */
 const gatheredMs = 12 * hourMs
 
 interface Reminder extends TimedCause {

@@ -6,7 +6,7 @@ import { aheadMs, freshForMs, minuteMs, type TimedCause } from './cause'
 /** A card payment that takes longer than this is assumed to be stuck. */
 const cardTakesMs = 2 * minuteMs
 
-/** The notifications due to an order's buyer, assuming that the order does not change. */
+/** The notifications that an order's buyer should receive, assuming that the order does not change. */
 export function orderCauses(order: Order): TimedCause[] {
   const { orderId, number, status, invoice, reservedUntil: until, currency } = order
   const [line] = order.lines

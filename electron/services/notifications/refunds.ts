@@ -9,7 +9,7 @@ import { freshForMs, isDue, minuteMs, type TimedCause } from './cause'
 import { forAll, type Tell } from './deliver'
 import { guestsOf, ordersAt } from './guests'
 
-/** A refund that has been due for less than this is probably being paid out, so the customer is only notified of the payout. */
+/** A refund that became due within this time is probably being paid out, so the customer is notified only of the payout. */
 const payingOutMs = 10 * minuteMs
 
 /** The tickets returned in these refunds. */
@@ -25,7 +25,7 @@ export function refundedLines(order: Order, refundIds: readonly string[]): Ticke
 const isToldWithCancellation = (order: Order, refund: Refund): boolean =>
   isCalledOff(order, refund) && !refund.postponedEventId && !refund.dueSince
 
-/** One cause for all the refunds that a step has paid, and one for all those it has left due. */
+/** Returns one cause for the refunds that a step has paid, and another for the refunds that are still due. */
 export function refundCauses(order: Order): TimedCause[] {
   const { orderId, number, currency } = order
   const refunds = order.refunds.filter(

@@ -3,7 +3,10 @@ import type { Uses } from '../../terminal/uses'
 import { isShutOut, type RevocationSource } from './shut-out'
 import type { ProblemNotification } from './troubles'
 
-/** A clean shutdown removes a till's presence at once. After a dropout, it outlives the last heartbeat by more than this. */
+/**
+ * A clean shutdown removes a till's presence at once. If a till drops out, its presence outlasts its last heartbeat by
+ * more than this.
+ */
 const silentForMs = 7_000
 
 export type SilentTillsOptions = RevocationSource & Uses<'clock' | 'terminalId'>

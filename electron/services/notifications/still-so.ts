@@ -65,7 +65,8 @@ export function asItIsNow(
     case 'rescheduled':
       return among(causes, 'start', 'from')
     case 'circular': {
-      // A message is outdated once the performance has since been cancelled, been rescheduled or ended.
+      // A message is outdated if the performance has ended, or was cancelled or rescheduled after the message was
+      // written.
       const writtenMs = Date.parse(circularOf(state, told)?.at ?? '')
       const overMs = cancellation ? Date.parse(cancellation.at) : endMsOf(event)
       return onlyIf(start === told.start && (writtenMs >= overMs || (!cancellation && nowMs < overMs)))

@@ -15,7 +15,10 @@ import { languageOf } from './wording'
 
 /** Manages opting in to and out of emails that are not about an order. */
 export interface Stopping extends Service<'notifications', 'setAddress' | 'setSalesMail'> {
-  /** A token's mailing and its recipient's language. An invalid token gives no `kind` and the venue's language. */
+  /**
+   * The mailing that a token refers to, and the recipient's language. For an invalid token, `kind` is undefined and the
+   * venue's language is used.
+   */
   aboutToken(token: string): Promise<{ kind: Mailing | undefined; language: Language }>
   /** Unsubscribes from the mailing named in an email's token. An invalid token is ignored. */
   stop(token: string): Promise<void>

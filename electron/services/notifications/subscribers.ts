@@ -20,11 +20,11 @@ interface EventSubscriber {
 }
 
 /**
- * The notification due to a subscriber at this availability, and the resulting change to their subscription.
+ * The notification that a subscriber should receive at this availability, and the resulting change to their subscription.
  *
- * A limit starts unarmed if it was already passed when set, or came from an import or an earlier release. It applies once
- * a till has seen availability above it. The next sale stores the armed state, so that any till can notify when the limit
- * is reached.
+ * A limit starts unarmed if it had already been reached when it was set, or if it came from an import or an earlier
+ * release. It applies once a till has seen availability above the limit. The next sale stores the armed state, so that
+ * any till can send the notification when the limit is reached.
  */
 function nextFor(
   { limit, active, isArmed, waitsForPlaces }: StoredSubscription,

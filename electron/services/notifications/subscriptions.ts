@@ -17,11 +17,15 @@ interface Whose {
   eventId: string
 }
 
-/** A person's subscriptions include those of merged duplicates. If both subscribe to an event, the person's own is shown. */
+/**
+ * A person's subscriptions include those of merged duplicates. If both records subscribe to an event, the person's own
+ * subscription is shown.
+ */
 export interface Subscriptions {
   /**
-   * Subscribes a person to an event, or changes their limit. Idempotent. A limit that is already passed only applies once
-   * availability has risen above it. If the event is sold out, they are notified when places become available.
+   * Subscribes a person to an event, or changes their limit. Idempotent. If the limit has already been reached, it
+   * applies only after availability has risen above it. If the event is sold out, the person is notified when places
+   * become available.
    * @throws Refusal `NOT_FOUND` if the person is inactive, or the event is a draft or has ended; `EDITED_MEANWHILE`
    */
   subscribe(request: Whose & { limit?: number | undefined }): Promise<Subscription>

@@ -16,7 +16,7 @@ export interface ProblemNotification extends Pick<NotificationCause, 'id' | 'new
   isStillSo?(): Promise<boolean>
 }
 
-/** The lowest role notified of each problem, and how long it must persist first, since most are fixed straight away. */
+/** For each problem, the lowest role to notify and how long to wait first. Most problems are fixed straight away. */
 const rules: Partial<
   Record<NotificationCause['news']['is'], { role: Exclude<Role, 'customer'>; afterMs: number }>
 > = {

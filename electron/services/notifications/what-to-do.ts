@@ -16,7 +16,7 @@ import { hasKey } from '../../terminal/shops'
 import type { Uses } from '../../terminal/uses'
 import { otherDatesOf } from '../orders'
 
-/** The paragraphs that explain to a customer how a news item affects the money for their orders, and what they can do. */
+/** The paragraphs that tell a customer what a news item means for their payments and refunds, and what they can do. */
 export function whatToDo(
   sources: Uses<'replica' | 'clock'>,
   told: NotificationContent,

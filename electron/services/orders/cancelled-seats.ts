@@ -6,7 +6,7 @@ import { claimKey } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
 import { allOrders } from './read'
 
-/** Search results expire after this time, because a recovery may have restored orders. */
+/** Cached search results expire after this time, because a recovery may have restored orders. */
 const searchLastsMs = 3_600_000
 
 /**

@@ -8,7 +8,7 @@ const readAtOnce = 200
 /**
  * Searches the tills' audit trails for orders changed by a step, such as a refund. Unlike a watch, this also finds
  * changes made before this till started.
- * @returns a function that returns the keys of the orders changed since `sinceMs` and since its last call
+ * @returns a function that lists the keys of the orders that have changed after both `sinceMs` and its previous call
  */
 export function followSteps(connection: Connection): (sinceMs: number) => Promise<Set<string>> {
   let seen = new Map<string, number>()
@@ -20,7 +20,8 @@ export function followSteps(connection: Connection): (sinceMs: number) => Promis
       const keyAt = (n: number) => keyspace.audit.key(terminalId, auditPart(Math.max(n, first)))
       for (let after = end + 1; after > first; after -= readAtOnce) {
         const { kvs } = await connection.range(keyAt(after - readAtOnce), keyAt(after))
-        // Most records are sales and need no parsing. The first record is always parsed, to date the page.
+        // Most records are sales and need no parsing. The first record is always parsed, because it gives the page's
+        // date.
         const records = kvs
           .filter(({ value }, n) => n === 0 || value.includes('"operationId"'))
           .map(({ value }) => keyspace.audit.decode(value))

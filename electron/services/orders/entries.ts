@@ -59,7 +59,7 @@ export const strayTicketId = (orderId: string, ticket: { eventId: string; ticket
 /** Like `strayTicketId`, for a code that the door does not recognise. */
 export const strayCodeId = (code: string): string => hash('sha1', withoutGaps(code.trim()).toLowerCase())
 
-/** The entries of people admitted to the latest performances without a ticket for them. */
+/** The door entries for people who were admitted to the latest performances without a ticket for those performances. */
 function readStrayEntries(reading: DoorEntryDependencies): Promise<Entered[]> {
   const { state } = reading.replica
   const latestMs = reading.clock.now() + dayMs

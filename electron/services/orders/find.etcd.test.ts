@@ -256,7 +256,7 @@ describe('an order is found', () => {
   it('among the recent orders of this terminal or all terminals, page by page, without duplicates', async () => {
     const made: string[] = []
     for (let n = 0; n < 45; n++) made.unshift((await sellStanding(n % 3 === 0 ? south : north)).number)
-    // Add other records between the sales, and a collected reservation, which is not a separate order.
+    // Add other records between the sales. Include a collected reservation, which must not appear as a separate order.
     const sale = newSale()
     await north.selling.hold(north.seller, { ...sale, wanted: seats(5) })
     const until = new Date(Date.now() + 86_400_000).toISOString()

@@ -51,9 +51,9 @@ interface OrderCandidates {
 }
 
 /**
- * Finds orders from typed or scanned text, without a search index in the cluster. A claim refers to its order, purchases
- * are stored under their buyer, a number is in the audit trail of the terminal that issued it (see `recordThatGave`), and
- * the most recent orders are at the ends of the trails.
+ * Finds orders from typed or scanned text. The cluster needs no search index for this. A claim refers to its order, and
+ * purchases are stored under their buyer. A number is found in the audit trail of the terminal that issued it (see
+ * `recordThatGave`). The most recent orders are at the ends of the trails.
  */
 export function createOrderSearch(options: FindOptions) {
   const { replica, clock, buyers } = options
@@ -127,7 +127,7 @@ export function createOrderSearch(options: FindOptions) {
         }
       }),
     ])
-    // `R12` matches a receipt at every till, and those matches must not bury the seat R12.
+    // `R12` matches a receipt at every till, and those matches must not push seat R12 down the list.
     const isPaper = ({ matched }: Candidate) => Number(matched === 'receipt' || matched === 'invoice')
     return { candidates: found.flat().sort((a, b) => isPaper(a) - isPaper(b)), notSold, isIncomplete }
   }
@@ -194,7 +194,7 @@ async function recent(
 async function pageOf(options: FindOptions, candidates: readonly Candidate[], after: string | undefined) {
   const distinct = [...new Map(candidates.toReversed().map(one => [one.orderKey, one])).values()].toReversed()
   const keys = distinct.map(({ orderKey }) => orderKey)
-  // The cursor includes the rows on both sides of it, because the list may have gained or lost rows since.
+  // The cursor names the rows before and after it, because rows may have been added or removed since the last page.
   const [offset, last = '', first = ''] = after?.split(' ') ?? []
   const from = keys.indexOf(last) + 1 || (keys.includes(first) ? keys.indexOf(first) : Number(offset) || 0)
   const to = from + pageSize

@@ -6,8 +6,8 @@ import { keyspace } from '../../data/keyspace'
 import { orderIn, orderKey } from './read'
 
 /**
- * The order with the customer's original payments. Never store the result. A rebooked order is paid with a gift card that
- * only carries the money over, so that card is replaced by the earlier order's payments.
+ * Returns the order with the customer's original payments. A rebooked order is paid for with a gift card that only
+ * transfers the money, so that card is replaced by the earlier order's payments. Never store the result.
  */
 export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
   const payments = await Promise.all(
@@ -29,7 +29,7 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     )
   const spent = order.payments.filter(isOfCard)
   let leftMinor = amountOf(spent) - amountOf(order.refunds.filter(isOfCard))
-  // A card that has paid for more than it carried over has become an ordinary gift card.
+  // A card that has paid for more than the transferred amount has become an ordinary gift card.
   if (leftMinor > amountOf(carried)) return [payment]
   // The card's first payment represents all its payments.
   if (payment !== spent[0]) return []

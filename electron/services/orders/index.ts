@@ -24,7 +24,7 @@ export {
 export type { Orders } from './service'
 export { recordThatGave, trailEnds } from './trail'
 
-/** The contract's `orders` is served by the selling service, which changes orders. */
+/** The contract's `orders` domain is served by the selling service, because that service changes orders. */
 export const ordersCapability = capability({
   alsoIn: ['training', 'hosted'],
   start: (terminal: Terminal) => ({ orders: createOrders(terminal) }),

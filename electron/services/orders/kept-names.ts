@@ -10,8 +10,8 @@ const recordsAtMost = 5_000
 const readAtOnce = 32
 
 /**
- * The names on paid and unpaid reservations and invoices that have no customer record, and the notes on orders. Few audit
- * records are of this kind. Each trail is read once, then incrementally.
+ * The notes on orders, and the names on reservations and invoices (paid or unpaid) that have no customer record. Few
+ * audit records contain these. Each trail is read once, and after that only new records are read.
  */
 export interface KeptNames {
   /**
@@ -24,7 +24,7 @@ export interface KeptNames {
 }
 
 export function createKeptNames({ connection }: { connection: Connection }): KeptNames {
-  /** The searchable name, by order key. Only an erasure changes it. */
+  /** The searchable names, keyed by order key. Only an erasure changes a name. */
   const names = new Map<string, string>()
   const notes = new Map<string, string>()
   /** The last record read for each terminal. */

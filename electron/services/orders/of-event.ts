@@ -31,13 +31,13 @@ export async function orderIdsOf(connection: Connection, eventId: string): Promi
   return orderIds
 }
 
-/** The orders for the event's manual tickets that have been entered. */
+/** The orders that were created by entering the event's manual tickets. */
 export async function manualTicketOrderIds(connection: Connection, eventId: string): Promise<string[]> {
   const manualTickets = await allUnder(connection, keyspace.blank.prefix(eventId))
   return manualTickets.map(kv => keyspace.blank.read(kv).orderId)
 }
 
-/** The orders that a cancellation must refund: those with a place, and manual tickets that did not get one. */
+/** The orders that a cancellation must refund: orders that have a place, and manual tickets that were never given a place. */
 export async function orderIdsToRefund(connection: Connection, eventId: string): Promise<Set<string>> {
   const orderIds = await orderIdsOf(connection, eventId)
   const keys = (await manualTicketOrderIds(connection, eventId)).map(orderKey)

@@ -54,7 +54,7 @@ export interface PastSale {
   currency: string
   /** All for the same event. */
   lines: TicketLine[]
-  /** Cash payments store the amount tendered, and card payments the card's last digits. */
+  /** A cash payment stores the amount tendered. A card payment stores the card's last digits. */
   paid:
     | { method: 'cash'; tenderedMinor: number }
     | { method: 'card'; cardLastFour: string }

@@ -5,7 +5,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 
 /*
- * Other services access stored orders only through this file, except the selling service, which creates and changes them.
+ * All services access stored orders through this file, except for the selling service, which creates and changes orders.
  * Abandoned attempts are not treated as orders here.
  */
 
@@ -57,16 +57,19 @@ export async function outcomeOf(
   return order?.status === 'abandoned' ? 'given-up' : order
 }
 
-/** Decodes an order that was read elsewhere. Also returns undefined if it is unreadable, since the audit reports that. */
+/**
+ * Decodes an order that was read elsewhere. Returns undefined if it is missing or unreadable; the audit reports
+ * unreadable orders.
+ */
 export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefined {
   const decoded = kv && keyspace.order.decode(kv.value)
   return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined
 }
 
 /**
- * Every readable order of the venue.
+ * All the venue's readable orders.
  * @param options.idStart only orders whose id has this prefix
- * @param options.where filters keys before parsing, which is most of the cost
+ * @param options.where a filter applied before parsing, since parsing is most of the cost
  */
 export async function* allOrders(
   connection: Connection,

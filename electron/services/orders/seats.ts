@@ -6,9 +6,9 @@ import { agencyOf } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { type ReplicaState, sectionOf, shownState } from '../../data/replica'
 
-/** How many seated events are searched for a seat: current events, nearest first. */
+/** How many seated events are searched for a seat. Current events are searched, nearest first. */
 const eventsAtMost = 40
-/** Customers ask about recent events, but not about last season's, unless those were cancelled. */
+/** Customers ask about recent events, but not about last season's events unless they were cancelled. */
 const lookBackMs = 30 * 86_400_000
 
 /** The seats with this name in the matching events: those that belong to an order, and the status of the rest. */

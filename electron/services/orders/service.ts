@@ -14,7 +14,7 @@ export interface Orders {
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
   /** All parties with a place at the event, or only those of these orders, in alphabetical order. */
   partiesAt(eventId: string, orderIds?: Iterable<string>): Promise<EventParty[]>
-  /** Registers the buyer lookup, so that orders show their buyers' names and can be found by them. */
+  /** Registers the buyer lookup, so that orders show their buyers' names and can be found by name. */
   askForBuyers(buyers: BuyerDirectory): void
 }
 

@@ -39,13 +39,16 @@ function recordIn(kv: KeyValue | undefined): AuditRecord | undefined {
   return decoded?.ok ? decoded.value : undefined
 }
 
-/** Records read per request. This needs far fewer round trips than a binary search, at little extra cost to etcd. */
+/**
+ * The number of records sampled per request. This needs far fewer round trips than a binary search, at little extra cost
+ * to etcd.
+ */
 const lookedAtOnce = 15
 
 /**
- * Finds the record of the step that issued number `n`. If that record is unreadable, it may return the next one. Each
- * record stores its terminal's last numbers, which never decrease, so each round samples fifteen records across the
- * remaining range: five rounds for 100,000 records.
+ * Finds the audit record of the step that issued number `n`. If that record is unreadable, the next record may be
+ * returned instead. Each record stores its terminal's last numbers, which never decrease. Each round therefore samples
+ * fifteen records across the remaining range, and five rounds cover 100,000 records.
  * @param last the number of the terminal's last record
  */
 export async function recordThatGave(
@@ -122,7 +125,10 @@ const mayKeep = new RegExp(`"action":"(${[...keeping].join('|')})"|"isForCollect
 /** How many records are read at a time when most will be skipped. */
 const lookedThroughAtOnce = 1_000
 
-/** The order keys of reservations, invoices, sales for collection, manual tickets and notes in records `from` to `last`. */
+/**
+ * The keys of the orders in audit records `from` to `last` that are reservations, invoices, sales for collection or
+ * manual tickets, or that have a note.
+ */
 export async function ordersKeptBetween(
   connection: Connection,
   terminalId: string,
@@ -148,8 +154,8 @@ export async function ordersKeptBetween(
 }
 
 /**
- * Whether a record created its order. Collecting a reservation is also recorded as a sale, but has an `operationId`.
- * Recovering a lost order has one too, but does count as a creation.
+ * Whether a record created its order. Collecting a reservation is also recorded as a sale, and is told apart by its
+ * `operationId`. Recovering a lost order also has an `operationId`, but does count as a creation.
  */
 function isCreation({ action, detail, subject }: AuditRecord): boolean {
   const isMaking = creations.has(action) && detail.operationId === undefined

@@ -19,7 +19,7 @@ interface ViewOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
   buyers: BuyerDirectory
 }
 
-/** How many of the latest steps have their audit records read for an order's page. */
+/** An order's page reads the audit records for at most this many recent steps. */
 const stepsAtMost = 60
 
 /** Follows one order, yielding its current state and then its state after each change at any till. */

@@ -67,13 +67,13 @@ function dealtSeats({ areas }: EventInventory, windows: number): Division['seats
   return seats
 }
 
-/** The till that may sell a place. Places added later are allocated round-robin by slot. */
+/** The till that is allowed to sell a place. Places added later are allocated round-robin by slot. */
 export function windowOf({ windows, seats }: Division, areaId: string, slot: number): string | undefined {
   const digit = seats[areaId]?.[slot]
   return windows[digit === undefined ? slot % windows.length : Number.parseInt(digit, radix)]
 }
 
-/** The available slots in an area that a till may sell. */
+/** The available slots in an area that a till is allowed to sell. */
 export function shareOf(division: Division, area: AreaState, terminalId: string): number[] {
   const { areaId = '', capacity = 0 } = area.area?.value ?? {}
   const slots = area.section?.rows.flatMap(row => row.seats.map(({ slot }) => slot)) ?? [

@@ -8,17 +8,17 @@ import type { SavedPacks } from './files'
 import { type OfflinePackDependencies, rulesOf } from './parts'
 
 const everyMs = 60_000
-/** A very large venue is saved less often: the till waits fifty times as long as the save took, up to a limit. */
+/** Packs for a very large venue are saved less often: the till waits fifty times as long as the last save took, up to a limit. */
 export const restFactor = 50
 /** A pack's contents depend on these kinds of key. Every erasure writes a setting. */
 const kinds = ['order', 'claim', 'event', 'ticket', 'envelope', 'pack', 'user', 'config']
-/** After one of these changes, the old pack could let a cashier sell places that are not allocated to them. */
+/** If one of these keys changes, the old pack could let a cashier sell places that are not allocated to them. */
 const urgent = [keyspace.pack.name, keyspace.blank.name, 'config']
 
 /**
- * Saves each performance's pack before it starts, keeps it up to date, and removes it once the performance is no longer
- * listed or is cancelled.
- * @param save called with `isDue` from the time the pack is due until sales end
+ * Saves each performance's pack before the performance starts, and keeps it up to date. Removes the pack once the
+ * performance is cancelled or no longer listed.
+ * @param save called with `isDue` set from the time that the pack is due until sales end
  */
 export function keepPacks(
   parts: OfflinePackDependencies,

@@ -20,7 +20,7 @@ import { type OfflinePackDependencies, performanceOf, rulesOf, tillName } from '
 
 type ManualTicketInput = Input<'packs', 'enter'>
 
-/** How soon after a void re-entering the same manual ticket is treated as a correction. */
+/** If a voided manual ticket is re-entered within this time, it is treated as a correction. */
 const correctionMs = 3_600_000
 
 function statusOf(
@@ -37,7 +37,7 @@ function statusOf(
   return { state: line.eventId === eventId ? 'seated' : 'other-date', ...place }
 }
 
-/** Follows rebookings after a cancellation or postponement to the latest order, which may be this one. */
+/** Follows the chain of rebookings after a cancellation or postponement. Returns the latest order, which may be `order` itself. */
 async function lastOrderOf(connection: OfflinePackDependencies['connection'], order: Order): Promise<Order> {
   const nextId = order.rebooked?.at(-1)?.orderId
   const [next] = nextId ? await readOrders(connection, [nextId]) : []
@@ -79,7 +79,10 @@ export function createManualTickets(parts: OfflinePackDependencies) {
   const { connection, replica, selling } = parts
   const { follow } = readingAgain(parts)
 
-  /** A manual standing ticket takes any available slot. In a full area it requests the first, which causes a double sale. */
+  /**
+   * A manual standing ticket takes any available slot. If the area is full, it requests the first slot, which causes a
+   * double sale.
+   */
   function slotOf({ eventId, choice }: ManualTicketInput): number {
     const area = performanceOf(parts, eventId).inventory.areas.get(choice.areaId)
     if (choice.slot !== undefined) return choice.slot
@@ -118,7 +121,7 @@ export function createManualTickets(parts: OfflinePackDependencies) {
     if (before && before.status !== 'void')
       throw new Refusal('BLANK_ENTERED', { blank: manualTicket, number: before.number })
     const claim = claimKv && choice.slot !== undefined ? keyspace.claim.read(claimKv) : undefined
-    // This is often the same sale that the outage interrupted.
+    // The basket often belongs to the same sale, which the outage interrupted.
     if (claim?.state === 'hold')
       throw new Refusal('BLANK_IN_BASKET', { till: tillName(parts, claim.terminalId) })
     const takenBy = claim?.state === 'sale' || claim?.state === 'reservation' ? claim.orderId : undefined

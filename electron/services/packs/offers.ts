@@ -43,8 +43,8 @@ function isNamed(typed: string, row: string, seat: string): boolean {
 }
 
 /**
- * The offers for a typed seat, in the section typed before it or else in every section that has it. If no seat is typed,
- * the offers for the matching standing areas.
+ * The offers for the seat that the user typed. If no section name precedes the seat, all sections are searched. If no
+ * seat was typed, returns the offers for the matching standing areas.
  */
 export function offersFor(
   state: ReplicaState,

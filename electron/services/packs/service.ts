@@ -78,7 +78,7 @@ export function createPacks(parts: OfflinePackDependencies) {
       }
     })
 
-  /** The first till to save allocates the seats, and the others use its allocation. */
+  /** The first till to save its pack allocates the seats, and the other tills use that allocation. */
   const save = (eventId: string) =>
     reads.execute(async () => {
       const division = await editRecord(parts, divisionOf({ username: terminalId }, eventId), now =>
@@ -93,7 +93,7 @@ export function createPacks(parts: OfflinePackDependencies) {
     return turns.execute(() => files.remove(eventId))
   }
 
-  /** The print is recorded before it is sent, so that a restart does not print a second set of manual tickets. */
+  /** Records the print job before sending it, so that a restart does not print a second set of manual tickets. */
   async function print({ eventId }: OfEvent) {
     if (!paper.printsTickets()) throw new Refusal('NO_PRINTER', {})
     const note = (state: SavedPack['paper']) =>

@@ -5,7 +5,7 @@ import type { OfflinePackDependencies } from './parts'
 
 const pause = { leastMs: 1_000, mostMs: 5_000 }
 
-/** Rewrites a pack soon after its seats change, so that it does not offer seats sold just before an outage. */
+/** Rewrites a pack soon after its seats change, so that the pack does not offer seats that were sold just before an outage. */
 export function strikeSoldSeats(
   parts: OfflinePackDependencies,
   rewrite: (eventId: string) => Promise<void>,

@@ -29,10 +29,10 @@ export interface Attached {
   hasQueue(): boolean
 }
 
-/** An outlet, with the key that identifies its printer. */
+/** An outlet (a printer and its paper), with the key that identifies the printer. */
 interface AttachedPrinter extends Outlet {
   key: string
-  /** The name of its print queue. */
+  /** The name of the printer's print queue. */
   name?: string
   needsDesktop?: boolean
 }
@@ -81,7 +81,7 @@ export function attachPrinters(options: {
     needsDesktop: !printers,
   })
 
-  /** Both are the same object if one roll printer prints everything. */
+  /** The outlets for tickets and receipts. They are the same object if one roll printer prints everything. */
   const outlets = (): Record<PrintItem['on'], AttachedPrinter | undefined> => {
     const { printer, systemPrinter } = settings() ?? {}
     const roll = printer && ofRoll(printer)

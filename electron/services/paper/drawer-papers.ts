@@ -44,7 +44,7 @@ interface DrawerDocumentOptions extends TerminalParts {
   settings(): PrintSettings | undefined
 }
 
-/** A closing reaches the print journal within moments, so few audit records can have followed it. */
+/** A closing reaches the print journal within moments, so only a few audit records can have been written after it. */
 const recordsRead = 20
 
 export function createDrawerPapers(options: DrawerDocumentOptions): DrawerDocuments {

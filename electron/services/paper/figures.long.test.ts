@@ -33,7 +33,8 @@ async function charge(till: PrintingTill, charges: Charges) {
     compare: [],
     success: [put(selling.key(), selling.encode({ holdTtlMs: 60_000, ...charges }))],
   })
-  // Settings do not show in the list of events. Once the till has seen this later edit, it has seen them too.
+  // Settings do not appear in the list of events, so edit an event too. Once the till has seen that edit, it has also
+  // seen the settings.
   await editEvent(till, { name: newId() })
 }
 

@@ -11,9 +11,9 @@ export interface StoredJob {
   number: string
   /** Whether a slip with the customer's name is printed first. */
   hasHeader?: boolean
-  /** Each with the issue number at which it was printed. */
+  /** The places, each with the issue number of its printed ticket. */
   places: (Place & { issue?: number })[]
-  /** Positions in the order's goods. */
+  /** The gift cards' positions in the order's goods. */
   gifts?: number[]
   receipt: boolean
   /** If the job prints a receipt, the number of the order's newest receipt when the job was created. */
@@ -25,7 +25,7 @@ export interface StoredJob {
   drawer?: { subject: DocumentSubject; isCopy: boolean }
 }
 
-/** A job and its progress. Pieces below `printed` have been printed; those up to `sent` may have been. */
+/** A job and its progress. Pieces below `printed` have definitely been printed, and those up to `sent` may have been printed. */
 export interface JobRecord {
   job: StoredJob
   sent: number
@@ -38,11 +38,11 @@ type PrintJournalLine =
   | { t: 'sent' | 'confirmed'; jobId: string; pieces: number }
   | { t: 'dismissed'; jobId: string }
 
-/** How many recent jobs are remembered, to know what this terminal has already printed. */
+/** How many recent jobs the terminal remembers, so that it knows what it has already printed. */
 const rememberedJobs = 5_000
 /** How long a finished job is remembered: 90 days. */
 const rememberedMs = 90 * 86_400_000
-/** The journal remembers a document for at least this long. An older document that is not in it is treated as a copy. */
+/** The journal remembers a document for at least this long. An older document that is not in the journal is treated as a copy. */
 export const certainMs = 24 * 3_600_000
 
 /**
@@ -68,8 +68,8 @@ export const piecesOf = ({ hasHeader, places, gifts = [], receipt }: StoredJob) 
 export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || printed >= piecesOf(job)
 
 /**
- * Opens or creates the journal at `path`. A line torn by a crash is truncated, since its piece was never sent. Old
- * finished jobs are removed from the file. Unfinished jobs are kept, however old they are.
+ * Opens or creates the journal at `path`. A line left incomplete by a crash is discarded, since its piece was never sent.
+ * Old finished jobs are removed from the file. Unfinished jobs are kept, however old they are.
  * @param now milliseconds since the epoch
  */
 export async function openPrintJournal(path: string, log: Log, now: number): Promise<PrintJournal> {

@@ -5,8 +5,8 @@ export const currentForMs = 1_000
 
 /**
  * Tracks an order while its job is waiting, because its tickets may be undone, refunded or exchanged in the meantime. If
- * it cannot be read, the last known state is used, so a customer who has paid gets their tickets even without the
- * cluster.
+ * the order cannot be read, its last known state is used. A customer who has paid therefore gets their tickets even if
+ * the cluster is unreachable.
  */
 export function latestOf(order: Order, read: () => Promise<Order>, onFailure: (error: unknown) => void) {
   let known = order

@@ -6,7 +6,7 @@ import type { Uses } from '../../terminal/uses'
 import type { StoredJob } from './journal'
 import { lastReceipt } from './receipt-copies'
 
-/** A new print job for these tickets of an order. */
+/** A new print job for the given tickets in an order. */
 export function jobOf(
   { clock }: Uses<'clock'>,
   order: Order,

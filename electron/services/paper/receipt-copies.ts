@@ -6,7 +6,7 @@ import { certainMs, type PrintJournal, piecesOf } from './journal'
 /** Selects a refund receipt by number, defaulting to the last one. */
 export type OfRefund = { number?: string | undefined }
 
-/** The receipt with this number, defaulting to that of the order's last payment or refund. */
+/** The receipt with this number. Defaults to the receipt for the order's last payment or refund. */
 export function lastReceipt(
   { payments, refunds }: Order,
   number?: string,
@@ -20,9 +20,10 @@ export function lastReceipt(
 }
 
 /**
- * Only the till that numbered a receipt issues its original, and only once. It also does so for its unattended terminal,
- * which prints nothing itself. A document without a number is never marked as a copy.
- * @param refund set for a refund receipt, which the customer signs. No other document uses up its original.
+ * Only the till that numbered a receipt issues the original, and only once. A till also issues the originals for its
+ * unattended terminal, which prints nothing itself. A document without a number is never marked as a copy.
+ * @param refund set for a refund receipt, which the customer signs. Issuing any other document does not count as issuing
+ * the refund receipt's original.
  */
 export function isReceiptCopy(
   {

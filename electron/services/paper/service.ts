@@ -39,7 +39,7 @@ import { createSpool } from './spool'
 import { linesAt, stepPaper } from './step-paper'
 import type { SystemPrinters } from './system/host'
 
-/** All of a terminal's printing. It never decides what was sold, and only prints what orders contain. */
+/** Handles all of a terminal's printing. It only prints what orders contain, and has no say in what was sold. */
 export interface PrintService
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets' | 'envelopesPdf'>,
     DrawerDocuments,
@@ -85,7 +85,7 @@ export interface PrintServiceOptions extends TerminalParts {
   printers?: SystemPrinters | undefined
 }
 
-/** How many requests to open the drawer are remembered, so that a repeated request gets the original result. */
+/** How many drawer-opening requests are remembered, so that a repeated request gets the original result. */
 const rememberedDrawers = 100
 
 /** Opens the print journal and the printer settings. The cashier is prompted about unfinished jobs from an earlier run. */

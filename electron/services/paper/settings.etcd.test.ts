@@ -7,7 +7,7 @@ import { startPrintingTill } from '../../tools/testing/printing-till'
 import { printAt } from '../../tools/testing/raw-printing'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
-/** The addresses that release 0.11.0 can read. Any other kind makes the till's whole record unreadable to it. */
+/** The printer addresses that release 0.11.0 can read. With any other kind, that release cannot read the till's record at all. */
 const addressOfRelease11 = z.discriminatedUnion('kind', [
   z.looseObject({ kind: z.literal('network'), host: z.string(), port: z.number() }),
   z.looseObject({

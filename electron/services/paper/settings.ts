@@ -15,11 +15,11 @@ export interface PrintSettings extends TillPrinters {
 
 /** A terminal's printer settings, from its permanent record. */
 export interface PrintSettingsStore {
-  /** The key of that record. */
+  /** The key of the terminal's permanent record. */
   readonly key: string
   /** Undefined if this terminal does not print. */
   readonly current: PrintSettings | undefined
-  /** Replaces all printers. @throws Refusal `EDITED_MEANWHILE` */
+  /** Replaces all the terminal's printers. @throws Refusal `EDITED_MEANWHILE` */
   set(by: SessionUser, step: Input<'paper', 'setPrinter'>): Promise<void>
 }
 

@@ -30,14 +30,14 @@ export interface Spool {
   shutAt(): string | undefined
   /** Opens the drawer immediately or not at all, regardless of queued jobs. */
   openDrawer(): Promise<DrawerOutcome>
-  /** Queries the printer's status, unless a job is running and already reports it. */
+  /** Queries the printer's status, unless a running job is already reporting it. */
   look(): Promise<void>
   /** Call when the till's printers change, so that no job keeps waiting for a removed printer. */
   printersChanged(): void
   /**
    * Queues a piece that does not belong to an order. It is not journalled, so it is never offered for a retry.
-   * @param dropAt abandons the piece if it has not been printed when this aborts
-   * @returns whether it was printed
+   * @param dropAt if this signal aborts before the piece is printed, the piece is abandoned
+   * @returns whether the piece was printed
    */
   slip(pieces: PrintItem | PrintItem[], dropAt?: AbortSignal): Promise<boolean>
   /** Prints the job's unconfirmed pieces. @throws Refusal `NOT_FOUND` */
@@ -72,14 +72,14 @@ export function createSpool(options: {
   const works = new Map<string, SpoolWork>()
   const closing = new AbortController()
   const printer = attachPrinters(options)
-  /** Jobs run one at a time. With two concurrent jobs, the printer would accept only one or interleave them. */
+  /** Jobs run one at a time. Given two jobs at once, the printer would either accept only one or interleave them. */
   let last: Promise<unknown> = Promise.resolve()
   let queued = 0
   /** Why a slip is waiting. Slips are not listed, so the jobs queued behind it show the reason. */
   let slipDelay: PrintJobStatus['problem']
   let shutAt: string | undefined
 
-  // Unfinished jobs of an earlier run are never printed automatically: the cashier decides.
+  // Unfinished jobs from an earlier run are never printed automatically: the cashier decides.
   for (const record of journal.jobs.values())
     if (!isDone(record))
       works.set(record.job.jobId, { state: record.sent > record.printed ? 'unsure' : 'failed' })
@@ -226,7 +226,7 @@ export function createSpool(options: {
     },
     printersChanged() {
       printer.changed()
-      // Querying the system uses no paper, and reveals a wrong choice of printer immediately.
+      // Check the system's print queue now. This uses no paper, and immediately shows if the wrong printer was chosen.
       if (printer.hasQueue()) void inTurn(printer.look)
     },
     slip: (pieces, dropAt) =>

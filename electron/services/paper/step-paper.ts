@@ -6,7 +6,7 @@ import { creditsOf } from './documents/gift'
 
 /** What to print, and whether to open the drawer, after a step on an order. */
 export interface StepPrintout {
-  /** The step made the order `sold`, so it prints the documents for a sale. */
+  /** True if the step made the order `sold`, in which case the documents for a sale are printed. */
   isSale: boolean
   /** The tickets that this step added. */
   lines: TicketLine[]
@@ -34,7 +34,7 @@ export function stepPaper(order: Order, operationId: string): StepPrintout {
   const refunds = order.refunds.filter(
     refund =>
       refund.status !== 'due' &&
-      // A due refund is paid by a later step, and carries that step's time.
+      // A refund that is due is paid by a later step, and carries that step's time.
       (refund.dueSince
         ? isAction(mark?.action, 'paid-back') && refund.at === mark.at
         : refund.operationId === operationId),

@@ -35,6 +35,6 @@ export async function closeToOutsiders(
   if (isPaidUnattended(parts.replica.state, order)) await handOut(parts, by, order)
 }
 
-/** Batch printing and handing out share this id, so that a till prints the same tickets only once. */
+/** Batch printing and handover use the same job id, so that a till prints the same tickets only once. */
 export const jobIdOf = (parts: CollectionDependencies, order: Order): string =>
   `${order.orderId}.envelope.${ticketsHash(parts, order)}`

@@ -244,7 +244,7 @@ it('does not sell the seats of an overdue reservation whose party was admitted',
     await selling.reserve({ ...sale, until: end, customerName: sale === came ? 'Vance' : 'Abel' })
   await expect.poll(async () => (await door.find({ text: 'Vance' })).parties).toHaveLength(1)
   const { orderId } = came
-  // If the cluster responds late, the door shows a different prompt, asking whether they have paid.
+  // If the cluster responds late, the door shows a different prompt, which asks whether the customer has paid.
   await expect
     .poll(() =>
       door.admit({ orderId, scanId: 'named', way: 'in', eventId, ticketIds: ['hall.0'], despite: 'unpaid' }),

@@ -39,7 +39,7 @@ export function ticketsHash({ replica }: CollectionDependencies, order: Order): 
   return createHash('sha256').update(JSON.stringify(said)).digest('hex').slice(0, 16)
 }
 
-/** Each party with its row in the list. */
+/** Pairs each party with its row in the list. */
 export async function statusesOf(
   parts: CollectionDependencies,
   parties: readonly EventParty[],
@@ -98,7 +98,10 @@ async function hasCome(parts: CollectionDependencies, order: Order): Promise<boo
   return wasScanned(entries) || (entries.length > 0 && entries.length >= keptLines(order).length)
 }
 
-/** Reprinting all tickets implies a customer at the counter, except after a move, when everyone's are reprinted. */
+/**
+ * Reprinting all of an order's tickets implies that the customer is at the counter. The exception is a move, after which
+ * every customer's tickets are reprinted.
+ */
 const wasReprinted = (order: Order, since = ''): boolean =>
   !order.moves &&
   keptLines(order).every(line => line.issue) &&
@@ -156,6 +159,6 @@ function rowOf(
   }
 }
 
-/** Sales still being paid at the counter, and anonymous counter sales, are never listed. */
+/** Anonymous counter sales are never listed, nor are sales that are still being paid for at the counter. */
 export const mayBeListed = ({ order, lines, name }: EventParty): boolean =>
   lines.length > 0 && (name !== undefined || order.status === 'reserved' || order.isForCollection === true)

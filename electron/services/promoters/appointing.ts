@@ -5,7 +5,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import type { Uses } from '../../terminal/uses'
 
 interface AppointingOptions extends Uses<'connection' | 'replica'> {
-  /** These methods all refuse non-customers, so a manager cannot use them to set a colleague's password. */
+  /** These methods accept only customers, so a manager cannot use them to set a colleague's password. */
   customers: {
     profile(username: string): Promise<{ presenter?: string | undefined }>
     setPresenter(by: Actor, request: { username: string; presenter: string | undefined }): Promise<unknown>
@@ -38,8 +38,8 @@ export function createAppointing(
 
     async appoint(by, { username, presenter, password }) {
       const isNew = (await customers.profile(username)).presenter === undefined
-      // Anyone can register with a promoter's address. Replace the old password first, so that it never gives access to
-      // the figures.
+      // Anyone could have registered with the promoter's address. Replace the old password first, so that it never gives
+      // access to the figures.
       if (isNew || password !== undefined) await customers.setPassword(by, { username, password })
       await customers.setPresenter(by, { username, presenter })
     },

@@ -19,7 +19,7 @@ export const recordsOf = (page: ReportPage | undefined, name: ReportName) =>
     Object.fromEntries(columnsOf(name).map(({ key, at }) => [key, row[at] ?? null])),
   )
 
-/** The events with their total sales, and their sales on the business `day` and the day before. */
+/** The events, each with its total sales and its sales on the given business day and the day before. */
 export async function withSales(
   { warehouse, replica }: FiguresOptions,
   events: readonly Event[],

@@ -7,7 +7,7 @@ const dayMs = 24 * hourMs
 const morningMs = 3 * hourMs
 /** The assumed length of a performance that has no end time. */
 const performanceMs = 3 * hourMs
-/** If no till is running when a performance ends, its report is still sent within this time. */
+/** If no till is running when a performance ends, the report may be sent up to this much later. */
 const lateAtMostMs = 7 * dayMs
 
 /** A report for a promoter, covering one business day and either one event or all current ones. */

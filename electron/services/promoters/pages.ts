@@ -25,7 +25,7 @@ export function keepPromoterPages(
 ): PromoterPages {
   const { connection, replica, clock } = options
   const closing = new AbortController()
-  /** The due reports that this till has confirmed are in the outbox. */
+  /** The due reports that this till has already confirmed to be in the outbox. */
   let queued = new Set<string>()
 
   async function work(): Promise<void> {

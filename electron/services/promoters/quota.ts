@@ -28,7 +28,7 @@ const dueInMs = 14 * 86_400_000
 export const isPromoters = (why: BlockWhy | undefined, { event }: EventInventory): boolean =>
   why?.kind === 'quota' && !agencyOf(why, event?.value ?? {})
 
-/** The promoter's quota for an event, with the tickets it can be sold as. */
+/** The promoter's quota for an event, with the tickets that can be sold from it. */
 export function quotaOf(state: ReplicaState, eventId: string): QuotaPart[] {
   const inventory = state.inventories.get(eventId)
   if (!inventory) return []
@@ -84,8 +84,8 @@ export async function ordersOf(
 }
 
 /**
- * Moves places from the quota into a basket of the unattended terminal, and invoices it. If no invoice is created, the
- * places return to the quota as soon as the cluster responds.
+ * Moves places from the quota into a basket on the unattended terminal, and invoices the basket. If no invoice is
+ * created, the places return to the quota as soon as the cluster responds.
  */
 export async function sellFromQuota(
   options: QuotaOptions,
@@ -154,8 +154,8 @@ function requirePrice(
 }
 
 /**
- * Cleans up a failed sale from the quota. Unless its order was created after all, the basket is released, which returns
- * the places to the quota. The basket has the same id as the order.
+ * Cleans up after a failed sale from the quota. If no order was created, the basket is released, which returns the places
+ * to the quota. The basket has the same id as the order.
  * @throws ClusterFailure, in which case the caller must retry
  */
 async function putBack({ auditLog, selling }: Unattended, by: Actor, orderId: string): Promise<void> {

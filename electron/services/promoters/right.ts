@@ -7,7 +7,7 @@ import { caughtUp } from '../../terminal/caught-up'
 import { found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 
-/** Reads from the cluster the promoter whose events a person may currently see. */
+/** Returns the promoter whose events a person is currently allowed to see, as stored in the cluster. */
 export async function presenterOf(connection: Connection, username: string): Promise<string | undefined> {
   const kv = await connection.get(keyspace.user.key(username))
   return kv && presenterIn(keyspace.user.read(kv))

@@ -4,7 +4,7 @@ import type { Warehouse } from '../../data/warehouse'
 
 type WarehouseProgress = Pick<Warehouse, 'state' | 'changed'>
 
-/** Opens the reporting copy, and resolves when it has reached `revision`. @throws Refusal `REPORTS_NOT_READY` if it fails */
+/** Opens the reporting copy and waits until it reaches `revision`. @throws Refusal `REPORTS_NOT_READY` on failure */
 export async function copyReached(
   warehouse: WarehouseProgress,
   revision: number,

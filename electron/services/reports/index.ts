@@ -81,8 +81,8 @@ export const reportsCapability = capability({
 })
 
 /**
- * The accounts read an event's name, type and promoter from the event, so it cannot be deleted even if all its tickets
- * were returned. Returned tickets have no claims, so they only appear in the reporting copy.
+ * An event cannot be deleted even if all its tickets were returned, because the accounts need its name, type and
+ * promoter. Returned tickets have no claims, so they appear only in the reporting copy.
  * @throws Refusal `EVENT_STAYS`, `REPORTS_NOT_READY`
  */
 async function requireNotInBooks(

@@ -39,7 +39,10 @@ export const createMonths = (options: MonthCloseDependencies): Service<'reports'
   },
 })
 
-/** Closes each open month with entries, oldest first, then `last`. @returns false if another till closed one concurrently */
+/**
+ * Closes each open month that has entries, oldest first, and then closes `last`.
+ * @returns false if another till closed one of the months concurrently
+ */
 async function closeUntil(options: MonthCloseDependencies, by: Actor, last: string): Promise<boolean> {
   const { books, closedUntil, revision } = await readBooks(options, last)
   const months = new Set([...books.flatMap(({ rows }) => rows.map(([day]) => monthOf(String(day)))), last])

@@ -17,7 +17,7 @@ let elapsedMs: number
 let written: WrittenSummary | undefined
 let summaries: Summaries
 
-/** A venue in Dublin whose business day begins at 04:00. It sold in two currencies on 16 December, and in one on other days. */
+/** A Dublin venue whose business day begins at 04:00. It sold in two currencies on 16 December, and only one otherwise. */
 const read: Warehouse['read'] = async questions =>
   questions.map(({ names, filter }) => {
     const currency = filter.currency ?? 'EUR'

@@ -24,7 +24,7 @@ export interface Summaries extends ObservableState<SummariesState>, BackgroundJo
 
 /** The delay before a failed summary is retried. */
 const againMs = 60_000
-/** The wait after a day ends: a till whose clock is behind may still be selling on that day. */
+/** How long to wait after a day ends, because a till with a slow clock may still be recording sales for that day. */
 const settledMs = 5 * 60_000
 
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {

@@ -10,14 +10,14 @@ import type { ReplicaState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { seatedParts } from '../selling'
 
-/** A seat on one date. Dates on different plans identify it by its `name`. */
+/** A seat on one date. Its `name` identifies it across dates that use different plans. */
 export interface NightSeat extends Pick<Seat, 'slot' | 'x' | 'y' | 'kind'> {
   name: string
   areaId: string
   areaName: string
   placeLabel: string
   zoneId: string
-  /** The seats in its row, in order. */
+  /** All the seats in the same row, in order. */
   row: readonly NightSeat[]
 }
 
@@ -29,7 +29,7 @@ export interface SeasonNight {
   parts: ReturnType<typeof seatedParts>
   seats(): NightSeat[]
   seat(name: string): NightSeat | undefined
-  /** The first ticket type that sells the seat. Its name is the package's zone. */
+  /** The first ticket type that sells the seat. The type's name is used as the package's zone. */
   typeOf(seat: NightSeat): TicketType | undefined
   isFree(seat: NightSeat): boolean
 }
@@ -107,7 +107,7 @@ export function nightsOf(
 export const typeNamed = ({ types }: SeasonNight, zone: string): TicketType | undefined =>
   types.find(({ name }) => isSameName(name, zone))
 
-/** The single-ticket price on which a date's share is based: that of the same price type, falling back to the full price. */
+/** The single-ticket price that determines a date's share. Uses the same price type if available, or else the full price. */
 export const singlePrice = ({ prices }: TicketType, priceType: string) =>
   prices.find(price => price.priceType === priceType && isPaidByOne(price)) ??
   prices.find(isPaidByOne) ??

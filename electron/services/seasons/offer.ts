@@ -11,9 +11,12 @@ type Last = { order: Order; usual: TicketLine }
 
 /** What an owner has been offered. */
 export interface RenewalOffer {
-  /** The order id for the owner's next renewal. It is the same at every till, so that the owner gets only one. */
+  /** The order id for the owner's next renewal. Every till derives the same id, so the owner is renewed only once. */
   orderId: string
-  /** A ticket whose offer was `made` is reserved, paid or declined. One that `missed` the deadline can be offered again. */
+  /**
+   * `made` means that the renewal is reserved, paid or declined. `missed` means that the deadline passed, so the ticket
+   * can be offered again.
+   */
   of(last: Last): NonNullable<Subscriber['offer']>
 }
 
@@ -24,7 +27,7 @@ const wasMissed = ({ status, reservedUntil = '', steps = [] }: Order) =>
 const mayHaveLostSeats = ({ steps = [] }: Order) =>
   steps.some(({ action }) => isAction(action, 'reservation-changed') || isAction(action, 'reservation-split'))
 
-/** The renewals under one name, earliest first, and the id for the next. An abandoned attempt uses up its id. */
+/** The renewals under one name, earliest first, and the next renewal's id. An abandoned attempt uses up its id. */
 async function renewalsOf({ connection }: SeasonDependencies, { packageId }: Package, key: string) {
   const made: Order[] = []
   for (let n = 0; ; n++) {
@@ -39,7 +42,7 @@ async function renewalsOf({ connection }: SeasonDependencies, { packageId }: Pac
 const renewableSince = ({ invoice, payments, startedAt }: Order) =>
   invoice ? startedAt : (payments[0]?.at ?? startedAt)
 
-/** A customer who has since been merged has their renewal under their old name, so last season's buyers are checked too. */
+/** Also checks last season's buyers, because a merged customer's renewal is stored under their old name. */
 export async function offerTo(
   parts: SeasonDependencies,
   pack: Package,

@@ -67,7 +67,7 @@ function requireSound(state: ReplicaState, packageId: string, terms: PackageTerm
   if (follows) packageOf(state, follows)
 }
 
-/** Each zone common to all dates, with each single-person price type that any of them sells there. */
+/** The zones that all the dates share, each with the single-person price types that any date sells in that zone. */
 function commonPrices(state: ReplicaState, eventIds: readonly string[]) {
   const nights = eventIds.map(eventId => nightOf(state, eventId))
   return (nights[0]?.types ?? []).flatMap(({ name: zone }) => {

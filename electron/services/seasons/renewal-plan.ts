@@ -26,7 +26,7 @@ export interface RenewalPlan {
   served: SeasonTicketOwner[]
   /** Last season's owners, with the season tickets that are still to be renewed. */
   waiting: SeasonTicketOwner[]
-  /** The names of their seats, which are never used as substitutes for other people. */
+  /** The names of those owners' seats, which are never offered to other people as substitutes. */
   spared: ReadonlySet<string>
   /** The result shown to the manager, filled in as the owners are processed. */
   outcome: Renewed
@@ -77,7 +77,7 @@ function boughtFewer(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]
   return { name: owner.name, orderId: has[0].order.orderId, seats: seatsOf(had), others: 0, why: 'bought' }
 }
 
-/** These have not been paid for yet, so they give no right to the seats. */
+/** These season tickets have not been paid for yet, so they give no right to the seats. */
 function onlyReserved(owner: SeasonTicketOwner, now: readonly SeasonTicketOwner[]): NotRenewed | [] {
   const isRenewable = new Set(renewableOf(owner))
   const held = owner.held.filter(ticket => !isRenewable.has(ticket))
@@ -122,7 +122,7 @@ export function noteHeld(
   if (tickets.some(ticket => oddNightsOf(ticket).length > 0)) outcome.moved.push(owner)
 }
 
-/** Reports the seats that could not be renewed even individually, or all of them if there are none. */
+/** Reports the seats that could not be renewed even individually. If no single seat is at fault, reports them all. */
 export function noteRefused(
   parts: SeasonDependencies,
   plan: RenewalPlan,
@@ -141,7 +141,7 @@ type RenewalNights = [SeasonNight, ...SeasonNight[]]
 export const nightsNow = (parts: SeasonDependencies, pack: Package): RenewalNights =>
   nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
 
-/** The holders of these season tickets, in groups small enough to hold in one step. @throws Refusal `SEASON_REFUSED` */
+/** The holders of these season tickets, in groups whose seats can be held in one step. @throws Refusal `SEASON_REFUSED` */
 export function partiesOf(nights: RenewalNights, held: readonly { usual: TicketLine }[]): SeasonAttendee[][] {
   const people = held.map(({ usual }) => personOf(nights, usual))
   const most = Math.floor(packageLimits.places / nights.length)

@@ -30,11 +30,11 @@ import {
 import type { HeldSeasonTicket, SeasonTicketOwner } from './subscribers'
 import { asHold, type SeasonTicket, ticketsFor } from './tickets'
 
-/* A renewal is a reservation in its owner's name, so search, payment, reminders and release work as for any other. */
+/* A renewal is an ordinary reservation in its owner's name, so search, payment, reminders and release all work as usual. */
 
 /**
- * This many owners are processed concurrently, so that one owner's hold is in flight while another's order is written. A
- * till writes one order at a time, so any more would only wait.
+ * How many owners are processed concurrently, so that one owner's hold is in flight while another's order is written. A
+ * till writes one order at a time, so a higher number would not help.
  */
 const atOnce = 3
 /** Two owners may compete for the same substitute seat. */
@@ -66,8 +66,7 @@ export function createRenewal(parts: SeasonDependencies): Service<'seasons', 're
         reserved.push({ name, order: made.order })
         noteHeld(renewal, { name, orderId: made.order.orderId }, made.tickets)
       })
-      // Queue the emails last, because writing them would slow the holds. Include any that an interrupted run did not
-      // queue.
+      // Queue the emails last, so that they do not slow down the holds. Include any left over from an interrupted run.
       const isWritten = await writeTo(parts, by, [...open, ...reserved.map(({ order }) => order)])
       for (const { name, order } of reserved)
         if (!isWritten(order)) outcome.unwritten.push({ name, orderId: order.orderId })
@@ -97,7 +96,10 @@ const openRenewalsOf = (owners: readonly SeasonTicketOwner[]): Order[] =>
     ),
   ].filter(({ status, invoice }) => status === 'reserved' && !invoice)
 
-/** Applies the deadline to open renewals that expire before it or after the first date's `start`. @returns how many changed */
+/**
+ * Applies the deadline to open renewals that would expire before the deadline or after the first date's `start`.
+ * @returns how many renewals changed
+ */
 async function extendOpen(
   { selling }: SeasonDependencies,
   { by, until }: Renewal,
@@ -112,7 +114,7 @@ async function extendOpen(
     if (fits) continue
     extended += await selling.extendReservation(by, { orderId, operationId: newId(), until }).then(
       () => 1,
-      // It has just been paid or released.
+      // The reservation has just been paid or released.
       (error: unknown) => (isRefusal(error, 'ORDER_IS') ? 0 : Promise.reject(error)),
     )
   }
@@ -129,8 +131,8 @@ const noteDeadline = (
     parts,
     { kind: keyspace.package, key: keyspace.package.key(packageId), by, what: name },
     stored => {
-      // All subscribers share one deadline, and some have been told of it. It may only be brought forward if the first
-      // date was.
+      // All subscribers share one deadline, and some have already been told about it. It can only be brought forward if
+      // the first date was brought forward too.
       const toldMs = Date.parse(stored?.renewsUntil ?? until)
       if (Date.parse(until) < toldMs && toldMs <= Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'earlier-deadline' })
@@ -180,7 +182,7 @@ async function renewFor(
   }
 }
 
-/** Holds an owner's seats, in as many steps as needed. @throws Refusal `SEASON_REFUSED` if the owner cannot have one of them */
+/** Holds an owner's seats in as many steps as needed. @throws Refusal `SEASON_REFUSED` if the owner cannot have a seat */
 async function holdFor(
   parts: SeasonDependencies,
   { by, pack, spared }: Renewal,

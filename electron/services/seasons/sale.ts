@@ -9,7 +9,7 @@ import { packageOf, type SeasonDependencies } from './parts'
 import { mapOf, ownSeats } from './seating'
 import { asHold, proposalOf, type SeasonAttendee, ticketsFor } from './tickets'
 
-/** Sells a package at the counter. Once it is in a basket, it is a sale like any other. */
+/** Sells a package at the counter. Once the package is in a basket, the sale proceeds like any other. */
 export function createSale({
   replica,
   clock,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { NightSeat, SeasonNight } from './nights'
 import { seatsOn } from './seating'
 
-/** Rows A and B are the expensive zone, C and D the cheap one. */
+/** Rows A and B are the expensive zone, and rows C and D are the cheap zone. */
 const rows = [...'ABCD'].map((label, y) => {
   const row: NightSeat[] = []
   for (const x of [1, 2, 3, 4]) {

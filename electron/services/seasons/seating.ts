@@ -28,7 +28,7 @@ export const freeNights = (nights: SeasonNights, seat: NightSeat): number =>
 /** A seat must be available on at least this many dates to be a subscriber's own seat. */
 export const fewestNights = (nights: SeasonNights): number => Math.ceil(nights.length / 2)
 
-/** For each area of the first date, one `seatStates` value per slot. */
+/** Maps each area of the first date to one `seatStates` value per slot. */
 export function mapOf(pack: Package, nights: SeasonNights): Record<string, string> {
   const [first] = nights
   const areas = new Map(
@@ -59,8 +59,9 @@ function zonesByPrice(seats: readonly NightSeat[], priceOf: (seat: NightSeat) =>
 }
 
 /**
- * The party's own seats on the first date's plan. These are the seats around the clicked one, or else the best seats
- * available on the most dates, in the most expensive zone that has them side by side. @throws Refusal `SEASON_REFUSED`
+ * Chooses the party's own seats on the first date's plan, around the clicked seat if there is one. Otherwise, picks the
+ * best seats that are available on the most dates, in the most expensive zone that has enough side by side.
+ * @throws Refusal `SEASON_REFUSED`
  */
 export function ownSeats(
   pack: Package,
@@ -118,8 +119,8 @@ export function ownSeats(
 export const noPrice = (name: string) => new Refusal('SEASON_REFUSED', { reason: 'no-price', name })
 
 /**
- * A party's seats on one date: its own, or else the nearest of the same kind, in the same zone if possible. People in the
- * same row stay together if possible.
+ * Chooses a party's seats on one date. An unavailable seat is replaced by the nearest seat of the same kind, preferably
+ * in the same zone. People in the same row stay together if possible.
  * @param zoneOf returns the zone of one of the party's own seats
  * @param spared the names of seats that others are entitled to
  * @throws Refusal `SEASON_REFUSED` if the date is sold out

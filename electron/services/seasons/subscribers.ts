@@ -155,8 +155,8 @@ function singlesOf(
 }
 
 /**
- * The package dates missing from these season tickets, excluding dates that were refunded or exchanged, or that the
- * subscriber has single tickets for.
+ * The package dates that these season tickets lack. A date does not count if it was refunded or exchanged, or if the
+ * subscriber has single tickets for it.
  */
 function datesLacking(
   { choose, eventIds }: Package,
@@ -182,7 +182,7 @@ function datesLacking(
 /** `held` has one entry for each seat in the row. */
 type SubscriberRow = Subscriber & { key: string; held: HeldSeasonTicket[] }
 
-/** An owner's season tickets count as renewed up to the number they had last season, wherever they sit now. */
+/** An owner's season tickets count as renewed even if the seats have changed, up to the number held last season. */
 function compared(now: readonly SeasonTicketOwner[], last: readonly SeasonTicketOwner[]): SubscriberRow[] {
   const before = asRenewed(last, now)
   const lastOwner = new Map(

@@ -14,12 +14,12 @@ import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { seededRandom } from '../demo/venue/random'
 
 /*
- * No transaction may exceed etcd's limits, whatever the basket, the payment or the later steps. A seeded random walk
- * exercises all code that builds transactions, against a real etcd.
+ * No transaction must ever exceed etcd's limits, whatever the basket, the payment or the later steps. A seeded random
+ * walk exercises all the code that builds transactions, against a real etcd.
  */
 
 const evening = 'evening'
-/** So few seats that every till is offered all the remaining ones. */
+/** This event has so few seats that every till is offered all the remaining ones. */
 const matinee = 'matinee'
 const fair = 'fair'
 /** More ticket types than one step allows. */
@@ -31,7 +31,7 @@ const priceMinor = 10_00
 
 const venue = venueForEachTest()
 
-/** Two thousand seats, two thousand standing places, a fair with many ticket types, vouchers and gift cards. */
+/** Sets up 2,000 seats, 2,000 standing places, vouchers, gift cards and a fair with many ticket types. */
 async function openEverything() {
   await openSmallVenue(venue.keys, 4_000)
   await openHall(venue.keys, { eventId: evening, rows: 40, blocks: [15, 20, 15] })
@@ -99,7 +99,7 @@ async function startJudged(): Promise<{ till: TestTerminal; malformed: string[] 
   return { till: await venue.start('T01', { connection: judged }), malformed }
 }
 
-/** The actions that a cashier can take, each with sizes from one to the maximum allowed. */
+/** The actions that a cashier can take, in sizes ranging from one to the maximum allowed. */
 function walkerOf(till: TestTerminal, random: () => number) {
   const { selling, seller } = till
   const upTo = (most: number) => 1 + Math.floor(random() * most)
@@ -146,7 +146,7 @@ function walkerOf(till: TestTerminal, random: () => number) {
     return sale
   }
 
-  /** Up to ten parts: gift cards and the rest in cash. */
+  /** Splits the payment into up to ten parts: gift cards first, then cash for the rest. */
   const paid = (totalMinor: number) => {
     const gifts = codes.slice(0, Math.min(9, totalMinor, upTo(12) - 1))
     const rest = totalMinor - gifts.length
@@ -301,6 +301,6 @@ it.each(seeds(10))(
   180_000,
 )
 
-/** Whether all orders of both events are refunded. */
+/** Whether all the orders for both events have been refunded. */
 const isCancelled = ({ replica }: TestTerminal) =>
   [evening, fair].every(id => replica.state.inventories.get(id)?.event?.value.cancellation?.done)

@@ -53,7 +53,7 @@ export const sellingCapability = capability({
   routes: sellingRoutes,
 })
 
-/** One terminal per process releases expired blocks and reservations. */
+/** Releases expired blocks and reservations. Only one terminal per process does this. */
 export const expiryCapability = capability({
   alsoIn: ['training'],
   start: (terminal: Terminal & { selling: SellingService }) => ({ expiry: keepTime(terminal) }),

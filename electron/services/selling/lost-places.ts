@@ -5,19 +5,19 @@ import { claimKey, claimsOf, keyspace, type StoredLostSale } from '../../data/ke
 import { placeAt, type ReplicaState, rivalsOf } from '../../data/replica'
 
 /*
- * The places of a lost sale are withheld from sale until a user resolves it. Their claims are blocks, which every release
- * understands. The sale's record owns them: a transaction that writes one of these claims also compares and writes the
- * record.
+ * The places of a lost sale are withheld from sale until a user resolves the lost sale. Their claims are blocks, which
+ * every release understands. The sale's record owns these claims, so any transaction that writes one also compares and
+ * writes the record.
  */
 
-/** How many places each part of the transaction covers, claiming the available ones. 2,000 places need forty parts. */
+/** How many places each part of the transaction tries to claim. 2,000 places need 40 parts. */
 const placesInPart = 50
 
 /**
- * Writes the record of a lost sale, and blocks those of its places that are available and have no claimed rival. Places
- * that no longer exist are skipped.
+ * Writes the record of a lost sale and blocks its places. A place is skipped if it is unavailable, has a claimed rival or
+ * no longer exists.
  * @param record the record as it was read, or undefined if there is none
- * @param given claims held for an earlier state of the sale; those it no longer needs are freed
+ * @param given the claims held for an earlier state of the sale; any that are no longer needed are freed
  */
 export function keepingTxn(
   state: ReplicaState,

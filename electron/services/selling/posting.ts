@@ -20,8 +20,9 @@ export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'>
 
 /**
  * The shift that a sale or step at this till belongs to. The terminal's sequences record which tray is in the till, and
- * every transaction compares them. So nothing can be sold into a tray once it has been taken out, from any computer.
- * @throws Refusal `NO_SHIFT` for cash when there is no tray
+ * every transaction compares them. Nothing can therefore be sold into a tray after it has been taken out, even if that
+ * was done from another computer.
+ * @throws Refusal `NO_SHIFT` if cash moves and there is no tray
  */
 export function shiftFor(
   options: PostingOptions,
@@ -57,7 +58,7 @@ function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions
 
 /**
  * Whether this till's tray is being counted, or was closed with cash in it. Cash that moved without a shift would change
- * the next float, which books any difference against the safe.
+ * the next float, and the difference would be booked against the safe.
  */
 function hasCountedTray({ replica: { state }, terminalId }: PostingOptions, currency: string): boolean {
   return [...state.drawers.values()].some(({ shift, rest, lastTill }) =>
@@ -68,8 +69,8 @@ function hasCountedTray({ replica: { state }, terminalId }: PostingOptions, curr
 }
 
 /**
- * The paused shift that a card result or a refund can still be posted to, unless it is being counted. Its tray must have
- * been in this till last, and the order must belong to that shift.
+ * The paused shift that a card result or a refund can still be posted to. The shift must not be in the middle of a count,
+ * its tray must last have been in this till, and the order must belong to the shift.
  */
 export function pausedShiftFor(options: PostingOptions, change: OrderChange): ShiftMark | undefined {
   const {

@@ -16,7 +16,7 @@ type SellingRouteDependencies = Uses<'connection' | 'replica' | 'terminalId'> & 
   settings: SettingsService
 }
 
-/** These feeds never resume. A reconnecting page starts from a snapshot, since old countdowns are useless. */
+/** These feeds never resume. A page that reconnects starts from a snapshot, since its old countdowns are useless. */
 export function sellingRoutes(
   parts: SellingRouteDependencies,
 ): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
@@ -103,7 +103,7 @@ export function sellingRoutes(
   }
 }
 
-/** A sale or basket with goods first raises the data format version, if it can be raised automatically. */
+/** Before a sale or basket with goods, raises the data format version if that can be done automatically. */
 const withGoods =
   <By extends Actor, Sale extends { goods?: readonly { kind: string }[] | undefined }, Sold>(
     settings: SettingsService,
@@ -133,7 +133,7 @@ const withCollector =
   (by: By, sale: Sale) =>
     (sale.collector || sale.isForCollection ? onceSwitchedOn(settings, sell) : sell)(by, sale)
 
-/** If the card terminal is not integrated with the till, a card refund stays due until the cashier has keyed it in. */
+/** If the card terminal is not integrated with the till, a card refund stays due until the cashier has entered it by hand. */
 const givingBack =
   <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
     { settings, connection, replica, terminalId }: SellingRouteDependencies,

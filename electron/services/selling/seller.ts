@@ -1,11 +1,10 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type ApprovalFacts, type StepName, takesApproval } from '#shared/users/approvals'
 
-/** Who is selling. */
 export interface Seller {
   username: string
   name: string
-  /** The seller keys card refunds into a standalone card terminal. They stay due until that is done. */
+  /** Whether the seller enters card refunds by hand on a standalone card terminal. The refunds stay due until then. */
   refundsByHand?: boolean
 }
 
@@ -14,7 +13,7 @@ export interface Approved extends Seller {
   approvedBy: string | undefined
   /** The reason given by a cashier who works alone and has approved their own step. */
   aloneBecause?: string | undefined
-  /** For an integration: the id of its API call, which is stored in any order it creates. */
+  /** The id of an integration's API call, which is stored in any order that the call creates. */
   callId?: string
   /** Finds or creates the buyer's customer record for a web shop sale. Called once the sale has passed validation. */
   recordGuest?: (() => Promise<string | undefined>) | undefined

@@ -17,8 +17,8 @@ const pauseMs = 100
  * Resends the same transaction until it is answered, for at most `forMs`. Every unanswered copy may still be applied, so
  * `onUnanswered` is called for each. There is no retry if the cluster is out of space, since the response would be the
  * same.
- * @throws ClusterFailure the first copy's `outcome-unknown` if no copy was answered in time; any other kind only if every
- * copy was answered.
+ * @throws ClusterFailure the first copy's `outcome-unknown` if no copy was answered in time. Other kinds are thrown only
+ * if every copy was answered.
  */
 export async function sendUntilAnswered(
   connection: Connection,
@@ -45,9 +45,9 @@ export async function sendUntilAnswered(
 }
 
 /**
- * Resolves to undefined if the cluster answered the first copy with an out-of-space error. It may still have applied it,
- * but nothing is in flight, so a read shows the outcome.
- * @param isOutcomeUnknown a copy of an earlier attempt may still arrive, so a read would prove nothing
+ * Resolves to undefined if the cluster answered the first copy with an out-of-space error. The transaction may still have
+ * been applied, but nothing is in flight, so a read shows the outcome.
+ * @param isOutcomeUnknown whether an earlier attempt may still arrive, in which case a read would prove nothing
  */
 export const unlessFull = (
   sent: Promise<TxnResult>,

@@ -49,16 +49,18 @@ export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesS
   readonly blocks: Blocks & BlockBasket & UnblockIntoBasket
   readonly baskets: BasketService
   view(basket: OpenBasket): Till['baskets'][number]
-  /** An open basket of this terminal; undefined once it has ended. */
+  /** Returns one of this terminal's open baskets, or undefined if the basket has ended. */
   basket(basketId: string): Till['baskets'][number] | undefined
   /**
-   * Settles the work left open by an earlier run of this terminal: each unfinished sale is found or gets a tombstone, and
-   * leftover holds are freed. Call it before selling, and again if it fails. Until it succeeds nothing is held or sold,
-   * because new work would be mistaken for a leftover.
+   * Settles the work that an earlier run of this terminal left open. Each unfinished sale is either found or given a
+   * tombstone, and leftover holds are freed.
+   *
+   * Call this before selling, and again if it fails. Nothing is held or sold until it succeeds, because new work would be
+   * mistaken for a leftover.
    * @throws ClusterFailure
    */
   recover(): Promise<void>
-  /** The sales that recovery found completed. Cleared when the next customer is served. */
+  /** The sales that turned out to be complete during recovery. The list is cleared when the next customer is served. */
   recovered(): readonly SaleReceipt[]
   /** Records that a cashier has read the outcome of these interrupted sales and steps. */
   told(ids: readonly string[]): void
@@ -83,7 +85,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
   const random = options.random ?? (() => randomInt(2 ** 32) / 2 ** 32)
   const journal = await openJournal(join(dataDir, journalName), log)
   options.auditLog.goOnAfter(journal.lastNumbersOf(options.terminalId), journal.lastMark)
-  // A reconnecting page always starts from a snapshot, since old countdowns are useless.
+  // A page that reconnects always starts from a snapshot, since its old countdowns are useless.
   const epoch = randomUUID()
   let changes = 0
   const publish = () => till.publish(++changes, now())
@@ -146,7 +148,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
     await steps.recoverSteps()
     await desk.takeLeftovers()
     await openPayments.find()
-    // Read now, so that the first sale need not wait for it.
+    // Read the sequences now, so that the first sale does not have to wait for them.
     await options.auditLog.latest()
   }
 

@@ -141,14 +141,14 @@ const deeds: Record<Exclude<SlotStepName, 'exchangeOut' | 'exchangeIn' | 'swap'>
     const ids = { basketId: newId(), orderId: newId() }
     const wanted = [{ ...place(slot), ticketType: hall.ticketType, priceType: 'adult' }]
     await selling.blocks.unblockIntoBasket(seller, { ...ids, operationId: newId(), wanted })
-    // The table does not model such a place returning to its block.
+    // The table does not model the return of a lent place to its block.
     await at(tills, till).connection.txn({ compare: [], success: [remove(lentKey(place(slot)))] })
     for (const each of tills) await each.caughtUp()
     last[slot] = { till, ...ids }
   },
 }
 
-/** The device's result for the card of a slot in condition `of`. In any other condition there is no pending card. */
+/** Reports the device's result for a slot's card. The slot has a pending card only when its condition is `of`. */
 function lastWord(outcome: 'charged' | 'not-charged', of: SlotCondition): SlotAction {
   return (real, slot, till) =>
     onOrder(real, slot, till, async ({ selling, seller }, step) => {

@@ -4,12 +4,12 @@ import type { SellingService } from './service'
 export type { Approved } from './seller'
 
 /**
- * The terminal through which kiosk customers and integrations buy. It runs in a till's process and shares its connection
- * and replica, but has its own id, sequences, journal and queue, so it never blocks a cashier.
+ * The terminal that sells to kiosk customers and integrations. It runs in a till's process and shares that till's
+ * connection and replica. It has its own id, sequences, journal and queue, so it never blocks a cashier.
  */
 export interface Unattended extends TerminalParts {
   selling: SellingService
 }
 
-/** Subscribes to the sales and steps of the terminals that a till hosts. The till's own `selling.onDone` does not report them. */
+/** Subscribes to the sales and steps of a till's hosted terminals, which the till's own `selling.onDone` does not report. */
 export type OnHostedDone = SellingService['onDone']

@@ -15,8 +15,8 @@ let cluster: TestCluster
 let namespace: string
 let till: TestTerminal
 /**
- * How the till's calls behave: applied but unanswered, still in flight, rejected outright, or failing with an
- * out-of-space error before or after being applied.
+ * What happens to the till's calls. A call can be applied but unanswered, left in flight, or rejected outright. It can
+ * also fail with an out-of-space error, either before or after being applied.
  */
 let line: 'whole' | 'answers-lost' | 'delayed' | 'down' | 'full' | 'filling'
 let aheadMs: number

@@ -3,7 +3,7 @@ import { type Replica, settingOf } from '../../data/replica'
 
 const minuteMs = 60_000
 
-/** How long after a sale each change is allowed: from `config:selling`, or the defaults. */
+/** The time limits for changing a sale. They come from `config:selling` or the defaults. */
 export interface ChangeLimits {
   /** Time limit for voiding an order. Meant for input errors, not a change of mind. */
   voidWithinMs: number

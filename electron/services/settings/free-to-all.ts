@@ -5,16 +5,16 @@ import type { Uses } from '../../terminal/uses'
 import { firstNames } from './first-names'
 import { holdLimits } from './hold-limits'
 
-/** The default price types whose free tickets go to everybody who qualifies. */
+/** The default price types whose free tickets are available to anyone who qualifies. */
 const usually = ['Carer', 'Child', 'Infant']
 
-/** Names of the price types whose free tickets are not comps: from `config:selling`, or the defaults. */
+/** The names of the price types whose free tickets are not comps. They come from `config:selling` or the defaults. */
 export function freeToAll({ settings }: Pick<ReplicaState, 'settings'>): string[] {
   const { carer, child, infant } = firstNames({ settings }).priceTypes
   return settingOf({ settings }, 'selling')?.freeToAll ?? [...new Set([carer, child, infant, ...usually])]
 }
 
-/** The defaults follow the accounting language but existing prices do not, so the defaults are stored when it changes. */
+/** Stores the defaults when the accounting language changes, because they follow that language and existing prices do not. */
 export async function keepingFreeToAll({ connection, replica }: Uses<'connection' | 'replica'>) {
   const { state } = replica
   const { selling } = keyspace.config

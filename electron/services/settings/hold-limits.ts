@@ -4,13 +4,13 @@ const defaultHoldTtlMs = 10 * 60_000
 const defaultAsideTtlMs = 2 * 3_600_000
 const defaultMaxExtensions = 4
 
-/** The venue's limits on holding and extending baskets: from `config:selling`, or the defaults. */
+/** The venue's limits on holding and extending baskets. They come from `config:selling` or the defaults. */
 export interface HoldLimits {
   /** How long a basket holds its places. */
   holdTtlMs: number
-  /** The longest time a basket may be parked. */
+  /** The longest time for which a basket can be parked. */
   asideTtlMs: number
-  /** How many times a basket's own till may extend it. */
+  /** How many times a till can extend one of its own baskets. */
   maxExtensions: number
 }
 

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Actor } from '../../terminal/audit-log'
 import type { SettingsService } from './service'
 
-/** Makes a step that older tills would misread throw the Refusal `HOUSE_NOT_RAISED` until new features are enabled. */
+/** Guards a step that older tills would misread. It throws the Refusal `HOUSE_NOT_RAISED` until new features are enabled. */
 export const onceSwitchedOn =
   <By extends Actor, Step, Done>(settings: SettingsService, act: (by: By, step: Step) => Promise<Done>) =>
   async (by: By, step: Step) => {

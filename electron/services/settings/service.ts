@@ -101,7 +101,7 @@ export function createSettings(options: SettingsOptions): SettingsService {
     },
 
     async setVenue(by, { seen, wanted }) {
-      // An older till would print the address without it.
+      // An older till would print the address without the postal code.
       if (wanted.postalCode && !(await raiseFor(options, by, formatVersions.changes)))
         throw new Refusal('HOUSE_NOT_RAISED', {})
       const { venueId } = await chosenVenue(options)
@@ -136,7 +136,7 @@ export function createSettings(options: SettingsOptions): SettingsService {
           ],
           action: 'house-set',
           detail: { from: now ?? null, to: next },
-          // The caller may create the first event next, which looks up its venue in the replica.
+          // The caller may go on to create the first event, which requires the venue to be in the replica.
           onWritten: revision => replica.reached(revision),
         }
       })

@@ -11,7 +11,7 @@ export interface ToSign {
 }
 
 export interface SigningDevice {
-  /** Rejects if the device cannot sign, at the latest when `signal` aborts. */
+  /** Rejects if the device cannot sign, and does so no later than when `signal` aborts. */
   sign(what: ToSign, signal: AbortSignal): Promise<Signed>
 }
 

@@ -18,8 +18,9 @@ export interface SigningService extends Service<'signing'> {
    */
   signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
   /**
-   * Shares this till's device with the unattended terminal in its process, now and at each change. That terminal's
-   * receipts then wait for their signatures too. @throws ClusterFailure
+   * Shares this till's device, and any later changes to it, with the unattended terminal in the same process. That
+   * terminal's receipts then wait for their signatures too.
+   * @throws ClusterFailure
    */
   shareWith(guest: HostedSigner): Promise<void>
   close(): Promise<void>

@@ -9,10 +9,10 @@ import { signingDevices, type ToSign } from './devices'
 
 type TrailSigningDependencies = Uses<'connection' | 'terminalId' | 'clock' | 'log'>
 
-/** The longest that a receipt waits for its signature. */
+/** The maximum time that a receipt waits for its signature. */
 const signWithinMs = 1_500
 
-/** The device named in a till's record; undefined if it is a kind from a later release. */
+/** The device named in a till's record. Undefined if that kind of device was added in a later release. */
 export const deviceOf = (signer: StoredSigner | undefined): SigningDeviceKind | undefined =>
   signingDeviceKinds.find(kind => kind === signer?.device)
 

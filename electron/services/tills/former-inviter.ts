@@ -9,7 +9,8 @@ import { addressNear } from './invitations/own-addresses'
 
 /**
  * After a restore on an invited till, the computer that used to host the venue may come back and sell the same places.
- * This till watches for it and sends it a code, which makes it leave its own data and join this cluster.
+ * This till watches for that computer and sends it a code. The code makes the computer abandon its own data and join this
+ * cluster.
  */
 export function callFormerInviter(
   terminal: Terminal & { computer: Computer; invitations: InvitationService },

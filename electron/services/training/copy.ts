@@ -29,7 +29,7 @@ function typesOnSale({ event, ticketTypes }: EventInventory, nowMs: number) {
   return types.filter(type => event && !whyNotOnSale(event.value, type, nowMs))
 }
 
-/** The top of the counter's list of performances. Empty if nothing is on sale. */
+/** The first performances in the counter's list. Empty if nothing is on sale. */
 export function performancesToCopy({ inventories }: ReplicaState, nowMs: number): Event[] {
   const listed = [...inventories.values()]
     .flatMap(inventory => (inventory.event ? [{ inventory, event: inventory.event.value }] : []))
@@ -97,7 +97,7 @@ function nameless(taken: Claim): string {
   return claim.encode({ state: 'sale', orderId: 'real', sellerName: '', terminalId, ticketType, priceType })
 }
 
-/** What the copied performances have on sale. */
+/** What is on sale for the copied performances. */
 export function offeredIn(state: ReplicaState, nowMs: number): TrainingEventFeatures {
   const inventories = [...state.inventories.values()].filter(
     inventory => typesOnSale(inventory, nowMs).length > 0,

@@ -4,7 +4,7 @@ import { keyspace } from '../../data/keyspace'
 import type { ReplicaState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 
-/** Writes a trainee and the venue's supervisors into the copy: without passwords, and with the practice PIN. */
+/** Adds a trainee and the venue's supervisors to the training copy. They get the practice PIN and no password. */
 export async function admitTrainee(
   { connection, replica }: Uses<'connection' | 'replica'>,
   staff: ReplicaState['staff'],

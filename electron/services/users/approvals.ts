@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { StepName } from '#shared/users/approvals'
 import type { Clock } from '../../platform/clock'
 
-/** Long enough for a retry after a lost response, but too short to keep for the next customer. */
+/** Long enough for a retry after a lost response, but too short to save an approval for the next customer. */
 const approvalTtlMs = 5 * 60_000
 
 interface ApprovingUser {

@@ -7,8 +7,9 @@ import type { Actor } from '../../terminal/audit-log'
 import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 
 /**
- * A compare that checks that `by` is still an active admin. Every change to another user's rights includes it, and users
- * cannot change their own rights, so one admin always remains, even with concurrent requests from two tills.
+ * Builds a compare that checks that `by` is still an active admin. Every change to another user's rights includes this
+ * compare, and users cannot change their own rights. At least one admin therefore always remains, even if two tills send
+ * requests concurrently.
  * @throws Refusal `ACCOUNT_DISABLED`, `FORBIDDEN`
  */
 export async function whileAdmin(connection: Connection, by: Actor): Promise<Compare> {
@@ -46,7 +47,7 @@ export interface UserEdit {
   change(user: User): RecordChange<User>
 }
 
-/** Edits a user's stored record. @throws Refusal `NOT_FOUND`, and those of `whileAdmin` and `editRecord` */
+/** Edits a user's stored record. @throws Refusal `NOT_FOUND`, or any refusal from `whileAdmin` or `editRecord` */
 export function editUser(
   options: EditOptions,
   { operationId, username, by, asAdmin, change }: UserEdit,

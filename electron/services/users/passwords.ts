@@ -11,7 +11,7 @@ export function hashPassword(password: string, salt?: Uint8Array): Promise<strin
   return hash(password.normalize('NFC'), { ...parameters, ...(salt && { salt }) })
 }
 
-/** A thirtieth of the work, for an import with thousands of passwords. The first sign-in replaces such a hash. */
+/** About 30 times cheaper, for imports with thousands of passwords. These hashes are replaced at the first sign-in. */
 const quick = { memoryCost: 2_048, timeCost: 1, parallelism: 1 }
 
 export const hashQuickly = (password: string): Promise<string> => hash(password.normalize('NFC'), quick)
@@ -21,7 +21,7 @@ export const isQuickHash = (passwordHash = ''): boolean =>
 
 let nobody: Promise<string> | undefined
 
-/** Whether the password is right. Takes as long for an unknown user, so that timing does not reveal who exists. */
+/** Whether the password is correct. An unknown user takes just as long, so that timing does not reveal who exists. */
 export async function passwordFits(passwordHash: string | undefined, password: string): Promise<boolean> {
   nobody ??= hashPassword('nobody has this password')
   if (isQuickHash(passwordHash)) await verify(await nobody, password)

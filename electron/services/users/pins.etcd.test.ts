@@ -14,7 +14,6 @@ const admin = { username: 'root', name: 'Root', role: 'admin' as const }
 
 let cluster: TestCluster
 let passwordHash: string
-/** Two tills. */
 let here: Pins
 let there: Pins
 let records: () => Promise<string[]>

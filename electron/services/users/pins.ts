@@ -8,14 +8,14 @@ import { editRecord, found, type RecordChange } from '../../terminal/edit-record
 import { editUser } from './edit-user'
 import { hashPassword, passwordFits } from './passwords'
 
-/** After this many wrong attempts in a row, at any terminals, a PIN is locked until a new one is set. */
+/** After this many wrong attempts in a row, counted across all terminals, a PIN is locked until a new one is set. */
 export const wrongPinsAtMost = 5
 
 type Use = 'approves' | 'takes-over'
 
-/** The PINs that supervisors use to approve steps at another user's till, and cashiers use to take over a till. */
+/** Manages PINs. Supervisors use them to approve steps at another user's till, and cashiers use them to take over a till. */
 export interface Pins {
-  /** Sets and unlocks a PIN: the user's own or, for an admin, that of any member of staff. */
+  /** Sets and unlocks the user's own PIN. An admin can do this for any member of staff. */
   set(
     by: SessionUser,
     input: { operationId?: string | undefined; username: string; pin: string },
@@ -45,7 +45,7 @@ export function createPins(options: { connection: Connection; auditLog: AuditLog
     const wrong = user.wrongPins ?? 0
     if (wrong >= wrongPinsAtMost) throw new Refusal('PIN_LOCKED', ownerOf(user, use))
     const value = { ...user, wrongPins: wrong + 1 }
-    // The attempt that may lock the PIN is audited, whether or not it succeeds.
+    // The last attempt before the PIN locks is audited, whether or not it succeeds.
     return value.wrongPins === wrongPinsAtMost
       ? { value, action: 'pin-last-try', detail: { wrong } }
       : { value, unrecorded: true }

@@ -25,21 +25,24 @@ export interface NewUser {
   password: string
 }
 
-/** The users who may use this terminal, and their sessions. */
+/** The users who are allowed to use this terminal, and their sessions. */
 export interface UserService
   extends Pick<UserSessions, 'whoIs' | 'standing' | 'outlive' | 'signOut'>,
     Service<'session', 'setLanguage', SessionUser>,
     Service<'users', 'create' | 'change', SessionUser> {
   /** @throws Refusal `SIGN_IN_FAILED`, `SIGN_IN_PAUSED`, `ACCOUNT_DISABLED` */
   signIn(username: string, password: string): Promise<{ token: string; user: SessionUser }>
-  /** Opens a session for a user of this role whose password or PIN the caller has checked. @throws Refusal `SIGN_IN_FAILED` */
+  /**
+   * Opens a session for a user with this role. The caller must already have checked the password or PIN.
+   * @throws Refusal `SIGN_IN_FAILED`
+   */
   admit(username: string, role?: 'customer' | 'cashier'): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
   /** Checks the signed-in user's password again. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>
   /**
-   * Changes the user's own password. This session continues; the user's other sessions end.
-   * @throws Refusal as `confirm`, `EDITED_MEANWHILE`
+   * Changes the user's own password. This session continues, but the user's other sessions end.
+   * @throws Refusal `EDITED_MEANWHILE`, or any refusal from `confirm`
    */
   changePassword(
     token: string,
@@ -165,7 +168,7 @@ async function read({ connection }: Uses<'connection' | 'replica' | 'auditLog' |
   const key = keyspace.user.key(username)
   const kv = await connection.get(key).catch((error: unknown) => {
     if (!(error instanceof ClusterFailure) || error.kind !== 'unavailable') throw error
-    // An admin must be able to sign in to repair a broken cluster. Nothing can be written while it is broken.
+    // An admin must be able to sign in to repair a broken cluster. Nothing can be written while the cluster is broken.
     return connection.getOld(key)
   })
   return kv && { user: keyspace.user.read(kv), revision: kv.modRevision }

@@ -17,7 +17,7 @@ export interface UserSessions {
 }
 
 interface UserSession {
-  /** The replica's data about the user applies from this revision on. */
+  /** The replica's data about the user is ignored until the replica reaches this revision. */
   since: number
   /** Fingerprints of the passwords for which the session is valid. */
   passwords: Set<string>

@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Clock } from '../../platform/clock'
 
-/** Pauses begin at this many wrong passwords in a row. Each further wrong password doubles the pause. */
+/** Pauses begin after this many wrong passwords in a row. Each further wrong password doubles the pause. */
 const freeTries = 5
 const firstPauseMs = 5_000
 const longestPauseMs = 300_000

@@ -17,8 +17,8 @@ import {
 } from './parts'
 
 /**
- * A customer who gets the places they are waiting for in another way, such as from house seats, stops waiting unless that
- * sale is voided. Any offer they have not accepted goes to the next in line.
+ * A customer stops waiting if they get the places some other way, such as from house seats. They wait again if that sale
+ * is voided. Any offer that they have not accepted goes to the next in line.
  */
 export async function noteBought(parts: WaitingListDependencies, { order }: DoneStep): Promise<void> {
   if (!order.buyer && !order.customerPhone) return
@@ -47,7 +47,7 @@ export async function noteBought(parts: WaitingListDependencies, { order }: Done
 /** Offers are reserved in the till's name. A customer who returns such places has had their turn. */
 const isOffer = (order: Order) => order.seller === order.terminalId && beganUnpaid(order)
 
-/** Sets or clears an entry's order, unless it has been given one concurrently. */
+/** Sets or clears an entry's order, unless the entry has been given another order in the meantime. */
 const moveOn = (
   parts: WaitingListDependencies,
   { seller }: Order,

@@ -3,7 +3,7 @@ import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { waitingListAt } from '../selling'
 import { offerOf, venueTimeNow, type WaitingListDependencies } from './parts'
 
-/** Shortens offers made before the start time was brought forward, so that their places can still go to people in the foyer. */
+/** When the start time is brought forward, shortens existing offers so that the places can still go to people in the foyer. */
 export async function shortenOffers(parts: WaitingListDependencies, event: Event): Promise<void> {
   const { replica, selling, terminalId } = parts
   const startMs = Date.parse(event.start)

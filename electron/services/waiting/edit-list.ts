@@ -15,8 +15,8 @@ interface ListStep {
 }
 
 /**
- * Changes an event's list, exactly once. The transaction compares and rewrites the ticket types, which serialises edits
- * and fails any hold, sale or offer that was planned before this edit.
+ * Changes an event's list, exactly once. The transaction compares the ticket types and writes them back. This serialises
+ * edits, and makes any hold, sale or offer that was planned before this edit fail.
  * @param plan called again if another till wins the race, by which time the replica has all earlier edits
  */
 export async function editList(
@@ -44,7 +44,7 @@ export async function editList(
 
 export type WaitingListStep = ListStep & { username: string }
 
-/** `editList` for one customer's entry. A change without a `wish` removes the entry. */
+/** Like `editList`, but for one customer's entry. A change without a `wish` removes the entry. */
 export const editEntry = (
   parts: WaitingListDependencies,
   by: Actor,

@@ -9,7 +9,7 @@ import { readOrder } from '../orders'
 
 export const offerMail = mailKind('offer', z.looseObject({ orderId: id }))
 
-/** The message is stored under its order, which has only one of this kind. */
+/** The email is stored under its order, and an order has only one offer email. */
 export const offerMailId = 'offer'
 
 /** Writes no email if the offer has since ended. */

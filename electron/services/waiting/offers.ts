@@ -23,12 +23,12 @@ import {
   type WaitingListDependencies,
 } from './parts'
 
-/** Makes due offers and ends expired ones. Every till does this, and the transactions ensure that only one succeeds. */
+/** Makes the offers that are due and ends expired ones. Every till runs this, but only one till's transaction succeeds. */
 export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
   const { replica } = parts
-  /** The lists known to have no duplicate entries since the last change to a customer. */
+  /** The lists that have been checked for duplicate entries since a customer was last changed. */
   let checked = new Set<string>()
-  /** For each event, the start time that its offers were last checked against. */
+  /** Maps each event to the start time that its offers were last checked against. */
   const starts = new Map<string, string>()
   async function serve(eventId: string, signal: AbortSignal): Promise<void> {
     const before = checked
@@ -133,7 +133,7 @@ async function releaseOverdue(parts: WaitingListDependencies, eventId: string): 
   const next =
     lapsed.length > 0 || isHoldGoing(state, eventId, nowMs) || nextWith([]) ? undefined : nextWith(overdue)
   const candidates = next ? overdue : []
-  // Spare each reservation if the entry can be satisfied without it, starting with the most recently expired.
+  // Keep each reservation that the entry can be satisfied without, starting with the one that expired most recently.
   const needed = candidates.reduceRight((kept, order) => {
     const others = kept.filter(one => one !== order)
     return nextWith(others) === next ? others : kept
@@ -206,7 +206,7 @@ async function spareEntries(parts: WaitingListDependencies, eventId: string): Pr
   return spare
 }
 
-/** Leaves each person with one entry on an event's list. Existing offers are kept. */
+/** Removes duplicates, so that each person has one entry on an event's list. Existing offers are kept. */
 async function dropSpareEntries(parts: WaitingListDependencies, eventId: string): Promise<void> {
   for (const spare of await spareEntries(parts, eventId))
     await editEntry(parts, { username: parts.terminalId }, spare, async entry => {

@@ -41,7 +41,7 @@ export const offerOf = async (
 export const countOf = ({ eventId, count }: WaitingListEntry, offer: Order | undefined): number =>
   Math.min(offer?.lines.filter(line => line.eventId === eventId).length || count, placesAtMost)
 
-/** Whether the order that satisfied an entry has left the customer without a place, because it was released or refunded. */
+/** Whether the order that satisfied an entry has since been released or refunded, leaving the customer without a place. */
 export const isLapsed = ({ eventId }: WaitingListEntry, order: Order): boolean =>
   order.status === 'released' || !keptLines(order).some(line => line.eventId === eventId)
 
@@ -63,7 +63,7 @@ export const endOffer = (
     { orderId, operationId: `offer-ended.${orderId}`, why: 'let-go' },
   )
 
-/** Clears the fields that an entry's last offer set. */
+/** Clears the fields that were set by an entry's last offer. */
 export const waitingAgain = {
   orderId: undefined,
   needed: undefined,

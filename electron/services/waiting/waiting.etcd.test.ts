@@ -124,7 +124,7 @@ it('moves to the next in line when the first does not respond, and finally puts 
   night.nowMs += 29 * minuteMs
   expect(await served()).toEqual(['Ada no-answer', 'Ben waiting'])
   night.nowMs += minuteMs
-  // The walk-up's till releases the overdue offer, but still cannot have the seat.
+  // The till that serves the walk-up customer releases the overdue offer, but still cannot sell the seat.
   expect(await walkIn(seats(3))).toBe('SEAT_TAKEN')
   expect(await served()).toEqual(['Ada lapsed', 'Ben to-call'])
   night.nowMs += 30 * minuteMs

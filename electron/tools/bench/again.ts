@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import type { Txn } from '../../cluster/etcd/model'
 
-/** How many copies of an order's transactions can be made: each copy uses the slots' unused first digit. */
+/** How many copies of an order's transactions can be made. Each copy changes the unused first digit of the slot numbers. */
 export const timesAgain = 9
 
 const anyId = /\b[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}\b/g
@@ -18,6 +18,6 @@ export function again(txns: readonly Txn[], time: number): Txn[] {
     ids.set(id, fresh)
     return fresh
   }
-  // Replaces them in both keys and values.
+  // Replaces the ids and slots in both keys and values.
   return JSON.parse(JSON.stringify(txns).replace(anyId, renewed).replace(claimedSlot, `$1${time}`)) as Txn[]
 }

@@ -6,7 +6,7 @@ import { keyspace } from '../../data/keyspace'
 const placeMinor = 15_00
 /** The most common order size. */
 export const ticketsPerOrder = 2
-/** What an order costs, in minor units of the arena's currency. */
+/** The cost of an order, in minor units of the arena's currency. */
 export const orderMinor = ticketsPerOrder * placeMinor
 const areaId = 'floor'
 const type = 'standing'
@@ -53,10 +53,10 @@ export async function openArena(connection: Connection, eventId: string, capacit
   return revision
 }
 
-/** The key whose revision every sale in the arena compares. */
+/** Every sale in the arena compares this key's revision. */
 export const ticketTypeKey = (eventId: string) => keyspace.ticketType.key(eventId, type)
 
-/** An order's request: any places in the arena. */
+/** The request for one order, which accepts any places in the arena. */
 export const wanted = (eventId: string): PlaceSelection[] => [
   { pick: 'any', eventId, count: ticketsPerOrder, ticketType: type, priceType: 'adult' },
 ]

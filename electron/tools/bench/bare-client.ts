@@ -5,7 +5,7 @@ import type { Op, Txn } from '../../cluster/etcd/model'
 /** A terminal's transaction, ready to be sent by a bare client. */
 export interface PreparedTransaction {
   request: ITxnRequest
-  /** The revision compares. Their revisions differ in this client's namespace. */
+  /** The compares that check revisions. The revisions are different in this client's namespace. */
   revisions: { compare: ICompare; key: string }[]
   /** The compared keys that the transaction also writes. */
   moved: string[]
@@ -13,7 +13,7 @@ export interface PreparedTransaction {
 
 /**
  * By default, clients in one process share a connection, which reads sixteen watches at once. Real terminals run on
- * separate computers with a connection each, so each bare client gets its own connection too.
+ * separate computers and each have their own connection, so each bare client gets one too.
  */
 export const bareEtcd = (endpoint: string) =>
   new Etcd3({ hosts: endpoint, grpcOptions: { 'grpc.use_local_subchannel_pool': 1 } })
@@ -30,10 +30,10 @@ export interface BareClient {
   close(): void
 }
 
-/** Longer than any bench runs. */
+/** Longer than any benchmark takes. */
 const leaseTtlSeconds = 3_600
 
-/** The client grants itself a lease for the keys that terminals put on their leases. */
+/** The client gets its own lease, for the keys that a terminal would attach to a lease. */
 export async function startBareClient(options: { endpoint: string; namespace: string }): Promise<BareClient> {
   const { endpoint, namespace } = options
   const client = bareEtcd(endpoint)

@@ -11,8 +11,8 @@ const withSourceFolders: Plugin = {
 }
 
 /**
- * Bundles a bench or chaos test process in the same way as the application. When run from source, the loader names every
- * closure that a sale creates, a cost that the application never pays.
+ * Bundles a benchmark or chaos test process in the same way as the application. When code runs from source, the loader
+ * assigns a name to every closure that a sale creates, which is a cost that the application never pays.
  * @returns the bundle's path
  */
 export async function bundled(

@@ -17,9 +17,9 @@ interface Rates {
 }
 
 /**
- * `cli bench import`: compares populate's writer with a bare client that puts the same keys one by one, as TickETCD
- * did. `ratio` compares only the writing; `populating` adds the generation of the keys to our side. Runs on its own
- * cluster.
+ * `cli bench import` compares the writer in `populate` with a bare client that puts the same keys one by one, as TickETCD
+ * did. `ratio` compares only the writing, while `populating` also counts the time we take to generate the keys. Runs on
+ * its own cluster.
  */
 export async function benchImport({ flags, values, io }: Invocation): Promise<number> {
   const count = pairsOf(values)

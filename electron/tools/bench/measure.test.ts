@@ -5,7 +5,8 @@ import { estimate, interleavedPairs, report } from './measure'
 
 describe('an estimate', () => {
   it.each([
-    // Tables of the sign-test interval (Conover, "Practical Nonparametric Statistics"): ranks from both ends, 1-based.
+    // From the sign-test interval tables in Conover, "Practical Nonparametric Statistics". Ranks count from 1 at each
+    // end.
     [6, 1],
     [8, 1],
     [9, 2],
@@ -28,7 +29,7 @@ describe('an estimate', () => {
     const rounds = 2_000
     let held = 0
     for (let round = 0; round < rounds; round++) {
-      // Exponential with median ln 2, skewed like real latencies.
+      // An exponential distribution with median ln 2, which is skewed like real latencies.
       const { low, high } = estimate(Array.from({ length: 12 }, () => -Math.log(1 - random.next())))
       if (low <= Math.LN2 && Math.LN2 <= high) held++
     }

@@ -34,7 +34,7 @@ const rowsOf = {
 const fileOf = (kind: MigrationListKind, rows: number) =>
   [rowsOf[kind].headings, ...Array.from({ length: rows }, (_, n) => rowsOf[kind].row(n))].join('\n')
 
-/** `cli bench move-in`: the time to read and write lists of customers and of tickets, while the same till sells. */
+/** `cli bench move-in` times reading and writing customer and ticket lists while the same till is selling. */
 export async function benchMoveIn({ flags, values, io }: Invocation): Promise<number> {
   await using cluster = await startCluster({ nodes: nodesOf(values) })
   const load = loadavg()[0]?.toFixed(1)

@@ -8,7 +8,7 @@ export async function usedSeconds(pids: readonly number[]): Promise<number> {
   let ticks = 0
   for (const pid of pids) {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-    // The 12th and 13th fields after the command, which may contain spaces.
+    // Use the 12th and 13th fields after the command name. The name itself may contain spaces.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
     ticks += Number(fields[11]) + Number(fields[12])
   }

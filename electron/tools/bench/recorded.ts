@@ -3,7 +3,7 @@ import { sharedNow } from './clock'
 
 export interface SentTransaction {
   txn: Txn
-  /** When it was handed to the connection. */
+  /** When the transaction was passed to the connection. */
   at: number
 }
 

@@ -8,7 +8,7 @@ export interface TerminalProcesses<T extends TaskHandlers> extends AsyncDisposab
 }
 
 /**
- * Starts terminals `T01`, `T02`… in one process for each processor. Any further process would have to compile the same
+ * Starts terminals `T01`, `T02`… using one process per processor. Extra processes would only have to compile the same
  * code again.
  * @param path the module that each process runs
  * @param start asks a process to start its terminals

@@ -59,8 +59,8 @@ describe('a chaos test', () => {
     expect(await hunt('no-slot-compare', seed, brief)).toMatchObject({ caught: true })
   })
 
-  // These run only in the soak, because they are slow. They are in this file because a chaos test needs the computer to
-  // itself.
+  // These tests are slow, so they run only in the soak. They are in this file because chaos tests must not run in
+  // parallel with anything else.
   if (soaking)
     it.each(Object.keys(mutants))('catches an engine with %s', { timeout: 3 * shortMs }, async mutant => {
       expect(await hunt(mutant, seed)).toMatchObject({ caught: true })

@@ -23,9 +23,9 @@ const windowsPerTerminal = 3
 const holdTtlMs = 8_000
 /** One terminal's clock is an hour ahead. */
 const wrongByMs = 3_600_000
-/** The longest that a terminal's windows need to stop: each of their operations has its own timeout. */
+/** The maximum time that a terminal's windows need to stop. Each of their operations has its own timeout. */
 const stopWithinMs = 60_000
-/** Estimates: operations per order, an operation's duration, and the share of time in which faults allow selling. */
+/** Estimates of the operations per order, the duration of an operation, and the share of time when selling is possible. */
 const operationsPerOrder = 5
 const operationMs = 60
 const sellingShare = 0.35
@@ -82,7 +82,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   )
   await Promise.all(stopped)
   onProgress(`${Math.round(elapsed() / 1_000)} s: every window is closed`)
-  // Selling has stopped, so waiting would change nothing for the late messages: deliver them now.
+  // Selling has stopped, so there is no point in delaying the late messages any longer. Deliver them now.
   await lateMessages.deliverAll()
   onProgress(`${Math.round(elapsed() / 1_000)} s: every late message has arrived`)
   const { revision, pictures, finally: finalKeys } = await quiet(arena)
@@ -126,7 +126,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   return resultOf(options, { ...run, struck, attempts, voidBecause, violations })
 }
 
-/** A terminal whose requests are all refused breaks no rule, and the other terminals' orders would hide it. */
+/** A terminal whose requests are all refused breaks no rule, and the other terminals' orders would mask the problem. */
 const hasSold = (id: string, attempts: readonly ChaosAttempt[]) =>
   attempts.some(
     ({ terminalId, subject, outcome }) =>

@@ -36,7 +36,7 @@ const line = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`
 
 export const tableHead = [line(columns), `|${'---|'.repeat(columns.length)}`]
 
-/** A line of the table in markdown. */
+/** Formats a run as a Markdown table row. */
 export function rowOf(run: ChaosRunOutcome): string {
   if (!run.held)
     return line([

@@ -5,14 +5,14 @@ export interface HistoryWrite {
   leaseId: string | undefined
 }
 
-/** One complete revision of the store, and when the observer saw it (`bench/clock`). */
+/** One complete revision of the store, and the time at which the observer saw it (see `bench/clock`). */
 export interface HistoryStep {
   revision: number
   at: number
   changes: HistoryWrite[]
 }
 
-/** The write that an attempt intends, with the ids that identify it in the store. */
+/** The write that an attempt is meant to make, with the ids that identify the write in the store. */
 export type Subject =
   | { does: 'make-order'; orderId: string }
   | { does: 'change-order'; orderId: string; operationId: string }
@@ -20,20 +20,22 @@ export type Subject =
   | { does: 'administer'; operationId: string }
   /** Identified by its `step:` key. */
   | { does: 'drawer-step'; operationId: string }
-  /** Several tills may close one shift, and all succeed. */
+  /** Several tills can close the same shift, and they all succeed. */
   | { does: 'close-shift'; shift: string }
   | { does: 'make-customer' | 'erase-customer'; username: string }
   | { does: 'open-basket' | 'change-basket' | 'close-basket'; basketId: string }
-  /** It may reach the store long after the door has responded. */
+  /** The admission may reach the store long after the door has responded. */
   | { does: 'admit'; scanId: string }
-  /** Identified by the step that took the old tickets. */
+  /** Identified by the step that removed the old tickets. */
   | { does: 'rebook'; lostIn: string }
-  /** For example an edit, where only the effects on other operations are checked. */
+  /** An operation such as an edit, which is checked only through its effects on other operations. */
   | { does: 'nothing-checked' }
 
 /**
- * The outcome reported to a till. `refused`: certainly not done. `unknown`: may have been done or may still be, as when
- * the terminal was killed. `broken`: an error that is not a refusal.
+ * The outcome reported to a till.
+ * - `refused`: the operation definitely did not happen.
+ * - `unknown`: it may have happened or may still happen, for example because the terminal was killed.
+ * - `broken`: it failed with an error that is not a refusal.
  */
 export type AttemptOutcome = 'ok' | 'refused' | 'unknown' | 'broken'
 
@@ -48,17 +50,17 @@ export interface ChaosAttempt {
   endedAt: number | undefined
   outcome: AttemptOutcome
   code: string | undefined
-  /** The mark that an acknowledged change left in a basket, a Z report's hash, a door's result, or the id of a rebooked order. */
+  /** Depending on the operation, this is a basket change's mark, a Z report's hash, a door's result or a rebooked order's id. */
   stepId: string | undefined
 }
 
-/** What a terminal shows, at a revision. */
+/** A terminal's view of the data at a given revision. */
 export interface ReplicaSnapshot {
   terminalId: string
   revision: number
-  /** The state letter of every claimed slot, by claim key. */
+  /** The state letter of every claimed slot, keyed by claim key. */
   claims: Map<string, string>
-  /** The revision of every basket, by its key. */
+  /** Maps each basket's key to its revision. */
   baskets: Map<string, number>
 }
 
@@ -69,7 +71,7 @@ export interface ChaosHistory {
   /** Revisions that were observed, but that the store has since lost. */
   forgotten: readonly HistoryStep[]
   attempts: readonly ChaosAttempt[]
-  /** The store's final values, by key, from a range read. */
+  /** The final value of each key in the store, from a range read. */
   finally: ReadonlyMap<string, string>
   pictures: readonly ReplicaSnapshot[]
 }

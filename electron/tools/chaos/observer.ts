@@ -5,13 +5,15 @@ import { sharedNow } from '../bench/clock'
 import type { HistoryStep, HistoryWrite } from './history'
 
 /**
- * After this long without a message, the observer switches to the next member, which is safe because it tracks its own
- * cursor. The timeout doubles each time, because the writes that filled a store arrive in a single message that a busy
- * machine is slow to read.
+ * After this long without a message, the observer switches to the next member. This is safe because the observer tracks
+ * its own cursor.
+ *
+ * The timeout doubles each time, because the writes that filled a store arrive in one large message, which a busy machine
+ * is slow to read.
  */
 const silenceMs = 2_000
 const maxReceiveBytes = 256 * 1024 * 1024
-/** The number of known revisions that each new stream rereads, to detect revisions that the store has lost and replaced. */
+/** How many known revisions each new stream rereads, in order to detect any that the store has lost and replaced. */
 const readAgain = 1_000
 
 /** Records every revision of the store during a chaos test, using a raw watch connected directly to the nodes. */
@@ -119,7 +121,7 @@ export function observe(options: {
         stream.on('end', () => resolve())
         stream.on('data', (answer: unknown) => {
           const { header, canceled, compact_revision, events } = answer as WatchAnswer
-          // Reread revisions may arrive in a separate message, ahead of the one that timed out.
+          // The revisions that are being reread may arrive in a separate message, before the message that timed out.
           const last = Number(events.at(-1)?.kv.mod_revision)
           if (last >= Math.min(cursor, Number(header.revision))) patienceMs = silenceMs
           listen()

@@ -1,4 +1,4 @@
-/** With `one till away`, the only till with the latest changes is offline, and returns after the others have sold more. */
+/** With `one till away`, the only till that has the latest changes is offline. It returns after the others have sold more. */
 export type Restore = 'all tills on' | 'one till away'
 
 /** The size, duration, faults and operations of a chaos test. */

@@ -17,7 +17,7 @@ export async function copyViolations(
   connection: Connection,
   { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
 ): Promise<ChaosViolation[]> {
-  // A copy advances its revision only for changes that affect reports, so rewrite the event unchanged.
+  // A copy advances its revision only for changes that affect reports, so write the event back with the same value.
   const event = await connection.get(keyspace.event.key(venue.eventId))
   if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
   await using anew = await keepReportingCopy(connection)

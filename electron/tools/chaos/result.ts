@@ -14,7 +14,7 @@ export interface ChaosResult {
   /** True if there was too little activity for the run to prove anything. */
   void: boolean
   ok: boolean
-  /** Counts the faults that hit an operation in progress. */
+  /** The number of faults that hit an operation in progress. */
   met: number
   seconds: number
   revisions: number
@@ -71,7 +71,7 @@ export function resultOf(
   }
 }
 
-/** Counts the faults that hit an operation in progress. */
+/** The number of faults that hit an operation in progress. */
 export const countMet = (struck: readonly Struck[], attempts: readonly ChaosAttempt[]): number =>
   struck.filter(({ at }) => attempts.some(isUnderWay(at))).length
 

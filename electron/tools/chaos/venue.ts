@@ -28,7 +28,7 @@ export const venue = {
   calledOff: { eventId: 'reading', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** Another date of the matinee's production. This one gets postponed. */
   postponed: { eventId: 'preview' },
-  /** Available on both dates. It costs nothing, so a used-up balance cannot be what stops a customer from rebooking twice. */
+  /** Available on both dates. The ticket is free, so a second rebooking cannot fail merely because the balance is used up. */
   freeTicketType: 'guest',
   /** An event small enough to need a waiting list. */
   soldOut: { eventId: 'cabaret', floor: { areaId: 'floor', ticketType: 'floor' } },
@@ -50,7 +50,7 @@ export const venue = {
 
 const giftMinor = 200_00
 
-/** The prices that edits switch between. */
+/** Price edits switch between these values. */
 export const pricesMinor = [15_00, 16_00, 20_00, 40_00] as const
 
 /** Puts the venue's events on sale, with capacity for about `orders` orders, at format version `level`. */

@@ -19,7 +19,7 @@ interface ModelComputer {
   generation: number
   /** The computer that this one considers the primary. */
   main: ModelComputerName
-  /** Bit sets of sales: those stored in its node, and those confirmed by its till. */
+  /** Bit sets of the sales that are stored in this computer's node, and of the sales confirmed by its till. */
   data: number
   journal: number
 }

@@ -1,6 +1,6 @@
 /**
- * Numbers the parts of a state: two parts get the same number exactly when they are equal. Each part is serialised only
- * once; `write` may ignore the order of unordered data.
+ * Numbers the parts of a state, so that two parts get the same number if and only if they are equal. Each part is
+ * serialised only once. `write` is free to ignore the order of unordered data.
  */
 export function createNumbering() {
   const numbers = new Map<string, number>()

@@ -1,7 +1,8 @@
 /**
- * Runs the models at greater depth, with more faults in every scenario and random walks with even more, and prints the
- * tables for docs/internals/protocol.md. Exits when finished, with status 1 if a violation occurs with all rules enabled,
- * or if disabling a rule causes none.
+ * Runs the models at greater depth and prints the tables for docs/internals/protocol.md. Every scenario gets extra
+ * faults, and the random walks get even more.
+ *
+ * Exits with status 1 if a violation occurs with all rules enabled, or if disabling a rule causes no violation.
  *
  * `npm run model -- [--faults 1] [--states 100000] [--walks 500] [--seed 1] [--only WORDS] [--trace RULE]`
  */
@@ -32,7 +33,7 @@ const since = (start: number) => `${((performance.now() - start) / 1000).toFixed
 if (values.trace) tell(values.trace)
 else run()
 
-/** Prints the shortest trace to a violation without the named rule. */
+/** Prints the shortest trace that leads to a violation when the named rule is disabled. */
 function tell(name: string) {
   const model = models.find(({ rules }) => name in rules)
   if (!model) {

@@ -24,7 +24,7 @@ const neverLoaded = [
   /^koffi\/src\/.*\.(cc|hh|inc|def|txt)$/,
 ]
 
-/** Fills `folder` with the built application, and with the packages that it loads on this platform. */
+/** Fills `folder` with the built application and the packages that it loads on this platform. */
 export async function copyApplication(folder: string, os: NodeJS.Platform, cpu: string): Promise<void> {
   for (const path of copied) await cp(inProject(path), join(folder, path), { recursive: true })
   const flags = ['--omit=dev', '--ignore-scripts', '--no-bin-links', '--prefer-offline', '--no-audit']

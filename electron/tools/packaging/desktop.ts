@@ -18,7 +18,7 @@ export async function runtimeOf(program: string): Promise<Runtime> {
   return { folder, version: (await readFile(join(folder, 'version'), 'utf8')).trim().replace(/^v/, '') }
 }
 
-/** Only the Electron version in package.json may be shipped. The conda-forge build is older and made for another program. */
+/** Only the Electron version in package.json can be shipped. The conda-forge build is older and made for another program. */
 export const isForTests = (runtime: Runtime | undefined): boolean =>
   runtime !== undefined && runtime.version !== shippedElectron
 
@@ -27,7 +27,7 @@ interface Packing {
   application: string
   platform: NodeJS.Platform
   cpu: string
-  /** If omitted, electron-builder downloads it. */
+  /** If this is omitted, electron-builder downloads Electron. */
   runtime?: Runtime | undefined
   /** A folder whose contents are installed beside the program. */
   extras?: string | undefined

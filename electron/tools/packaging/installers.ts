@@ -6,7 +6,7 @@ import { inProject } from './application'
 import { packDesktop } from './desktop'
 import { addOfficialEtcd } from './official-etcd'
 
-/** Builds a staged application's Windows or macOS installer with electron-builder, which downloads that platform's Electron. */
+/** Builds the Windows or macOS installer for a staged application. electron-builder downloads Electron for that platform. */
 export async function makeInstaller(
   application: string,
   file: string,
@@ -20,7 +20,7 @@ export async function makeInstaller(
   await copyFile(join(output, made), file)
 }
 
-/** Fills `folder` with etcd, and with the script that runs the commands. */
+/** Fills `folder` with etcd and the script that runs the commands. */
 async function windowsExtras(folder: string, cpu: string): Promise<string> {
   const release = releases[`win32-${cpu}`]
   if (!release) throw new Error(`No release of etcd is pinned for Windows on ${cpu}.`)
@@ -30,8 +30,7 @@ async function windowsExtras(folder: string, cpu: string): Promise<string> {
     process.env.TICKETCD_ETCD_MIRROR || releaseBaseUrl,
   )
   await cp(inProject('resources/package/installer', `${programName}.cmd`), join(folder, `${programName}.cmd`))
-  // etcd's archive does not include its licence text. TypeScript uses the same licence, Apache 2.0, so copy it from
-  // there.
+  // etcd's archive does not include its licence text, so copy TypeScript's, which is also Apache 2.0.
   await cp(inProject('node_modules/typescript/LICENSE.txt'), join(folder, runtimeFolder, 'LICENSE-etcd.txt'))
   return folder
 }

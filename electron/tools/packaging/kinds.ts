@@ -16,7 +16,7 @@ export interface PackageKind {
   madeOn: NodeJS.Platform[]
   /** The platform whose tills update themselves from this file. */
   updates?: string
-  /** Failing to build it is an error only if it was requested by name. */
+  /** If set, failing to build this package is an error only when it was requested by name. */
   isOptional?: boolean
   make(file: string): Promise<void>
 }

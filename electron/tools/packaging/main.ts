@@ -26,7 +26,7 @@ async function make({ fileName, madeOn, make }: PackageKind) {
   return { name, sha256: await sha256Of(file), size: (await stat(file)).size }
 }
 
-/** Builds as many packages as possible and prints a summary. @returns whether all those required of this computer were built */
+/** Builds as many packages as possible and prints a summary. @returns whether every required package was built */
 async function makeAll(kinds: Record<string, PackageKind>): Promise<boolean> {
   const archives: Release['archives'] = {}
   const sums: string[] = []

@@ -198,7 +198,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       stderr: expect.stringContaining('--dmeo'),
     })
 
-    // Simulate another of this user's tills having already unpacked the update.
+    // Simulate an update that another of this user's tills has already unpacked.
     const update = join(cleo.dataDir, 'versions/99.0.0')
     await ownFolder(update)
     await linkAsVersion(broken, update, '99.0.0')

@@ -8,8 +8,8 @@ import { copyApplication, inProject } from './application'
 /** The packages fetched from conda-forge, and where they are installed. */
 const fetched = [
   { name: 'nodejs', version: '22.22.2', files: ['node.exe'], licence: 'LICENSE', into: runtimeFolder },
-  // The password library needs Microsoft's C runtime, which a fresh Windows installation lacks and only an administrator
-  // can install.
+  // The password library needs Microsoft's C runtime. A fresh Windows installation lacks it, and only an administrator
+  // can install it.
   {
     name: 'vc14_runtime',
     version: '14',

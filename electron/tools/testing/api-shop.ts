@@ -11,7 +11,7 @@ export const paid = (count: number) => ({ payments: [{ method: 'card', amountMin
 /** Creates an API key for selling, and a standing event that no other test uses. */
 export async function openShop({ admin, api }: ApiTill, capacity = 30) {
   const { areas, ticketTypes, ...event } = newEvent('A Talk')
-  // Well before the longest possible reservation would expire.
+  // The event starts well before the longest possible reservation would expire.
   const start = inDays(20)
   const made = await programAt(api, await makeKey(admin, 'make-events', newId()))('POST /events', {
     ...event,

@@ -24,7 +24,7 @@ export function apiVenue() {
   const venue = {
     keys: undefined as unknown as Connection,
     till: undefined as unknown as ApiTill,
-    /** @param dataDir the data folder of a stopped till, to restart it */
+    /** @param dataDir the data folder of a stopped till that is to be restarted */
     async start(dataDir?: string): Promise<ApiTill> {
       const { namespace } = venue.keys
       const running = await startApp(await workerCluster(), { namespace, ...(dataDir && { dataDir }) })

@@ -8,7 +8,7 @@ import { apiPrefix } from '#shared/api/venue-server'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
 
-/** Enables a till's server, for local connections only. @returns the address of its API */
+/** Enables a till's server, for local connections only. @returns the API address */
 export async function serveApi(admin: TerminalClient): Promise<string> {
   const settings = { reach: 'computer', port: 0, servesApi: true } as const
   const { addresses } = await admin.venueServer.set({ operationId: newId(), settings })

@@ -11,7 +11,7 @@ import { quietLog } from './log'
 export interface TestApp extends AsyncDisposable {
   readonly app: App
   readonly dataDir: string
-  /** A new page's client, which calls the router without a transport. */
+  /** Creates a client for a new page. The client calls the router without a transport. */
   page(): TerminalClient
 }
 

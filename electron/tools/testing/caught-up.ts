@@ -13,8 +13,8 @@ export async function caughtUp(connection: Connection, follower: Follower): Prom
 }
 
 /**
- * Simulates a till's heartbeat while `reached` waits for a revision. That revision may come from a lease expiring in
- * another test's namespace, in which case the watch never delivers it, so this writes and then deletes a key.
+ * Simulates a till's heartbeat, by writing and deleting a key, while `reached` waits for a revision. Otherwise the watch
+ * would never deliver a revision that came from a lease expiring in another test's namespace.
  */
 export async function withHeartbeat(connection: Connection, reached: Promise<void>): Promise<void> {
   const isReached = reached.then(() => true)

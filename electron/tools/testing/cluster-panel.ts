@@ -67,7 +67,7 @@ export const untilKnown = ({ panel }: ReturnType<typeof openPanel>, nodes: numbe
   eventually(() => expect(panel.state().nodes.filter(({ answers }) => answers)).toHaveLength(nodes))
 
 export const trail = {
-  /** Asserts that the audit trail records the task and its user. */
+  /** Asserts that the audit trail records the task and the user who ran it. */
   async has({ connection }: ReturnType<typeof openPanel>, action: string, detail: object) {
     await eventually(async () => {
       const { kvs } = await connection.range(keyspace.audit.prefix('T01'), 'audit:U')

@@ -1,4 +1,4 @@
-/** Runs a data folder's embedded cluster, for tests that kill the process. It prints one line describing what is running. */
+/** Runs a data folder's embedded cluster, for tests that kill the process. Prints one line describing what is running. */
 
 import { defaultCacheDir } from '../../cluster/data-folder'
 import { obtainEtcd, startLocalCluster } from '../../cluster/etcd/local'

@@ -12,7 +12,7 @@ export interface TestCluster extends AsyncDisposable {
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
   readonly local: LocalCluster
-  /** A new connection, closed with the cluster. Default: a fresh namespace, seed `T01`, the cluster's endpoints. */
+  /** Opens a connection that is closed with the cluster. Defaults to a fresh namespace, seed `T01` and the cluster's endpoints. */
   connection(namespace?: string, options?: Partial<Pick<ConnectOptions, 'seed' | 'endpoints'>>): Connection
   /** A namespace that no other test uses. */
   freshNamespace(): string

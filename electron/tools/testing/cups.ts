@@ -62,7 +62,10 @@ async function untilItWorks(work: () => Promise<void>): Promise<void> {
     }
 }
 
-/** Starts a real CUPS server with these printers. It listens only on a socket in its own folder and does not advertise them. */
+/**
+ * Starts a real CUPS server with these printers. It listens only on a socket in its own folder and does not advertise the
+ * printers.
+ */
 export async function startCups(printers: Record<string, string>) {
   const root = await mkdtemp(join(tmpdir(), 'cups-'))
   const at = (name: string) => join(root, name)
@@ -85,7 +88,7 @@ export async function startCups(printers: Record<string, string>) {
   }
   for (const folder of ['spool', 'state', 'tray']) await mkdir(at(folder))
   await symlink('/usr/lib/cups/daemon', at('daemon'))
-  // As root, CUPS runs the backend as another user.
+  // When CUPS runs as root, it runs the backend as another user.
   for (const name of ['.', 'backend', 'backend/tray']) await chmod(at(name), 0o755)
   await chmod(at('tray'), 0o777)
 

@@ -104,7 +104,7 @@ export async function sellFor(page: TerminalClient, method: 'cash' | 'card', cou
   return order
 }
 
-/** Counts a tray's euros, and closes its shift. */
+/** Counts the euros in a tray and closes its shift. */
 export async function closeWith(page: TerminalClient, shift: ShiftMark, countedMinor: number) {
   await page.drawers.count({ operationId: newId(), shift, counted: { cash: { EUR: countedMinor } } })
   return page.drawers.close({ operationId: newId(), shift })

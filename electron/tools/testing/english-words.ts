@@ -59,7 +59,7 @@ const ofDemo = textsIn('resources/demo')
   .filter(text => text.length > 3 && /[A-Z ]/.test(text))
   .sort((one, other) => other.length - one.length)
 
-/** The texts containing words that appear in the English catalogue but not the German one, each listed with those words. */
+/** Lists the texts that contain words found in the English catalogue but not in the German one, along with those words. */
 export function untranslated(texts: readonly string[]): string[] {
   return [...new Set(texts)].flatMap(text => {
     const words = wordsOf(

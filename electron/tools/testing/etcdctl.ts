@@ -8,7 +8,7 @@ import { quietLog } from './log'
 
 /**
  * Finds the folder containing `etcdctl`, which ships with etcd's releases and is a separate package on Debian.
- * @param folder where that package may be unpacked
+ * @param folder where to unpack the Debian package, if needed
  */
 export async function folderOfEtcdctl(folder: string): Promise<string> {
   const { path } = await obtainEtcd({ cacheDir: defaultCacheDir(), log: quietLog })

@@ -11,7 +11,7 @@ const released = JSON.parse(
   gunzipSync(readFileSync(new URL('released/0.11.0.words.json.gz', import.meta.url))).toString(),
 )
 
-/** The current strings at the paths present in `pinned`. Parameterised strings get the same arguments as the pinned ones did. */
+/** The current strings at the paths listed in `pinned`. Parameterised strings get the arguments used when they were pinned. */
 function wordsAt(pinned: unknown, words: unknown): unknown {
   if (typeof words === 'function') return words(1, 2, 3)
   if (typeof pinned !== 'object' || Array.isArray(pinned)) return words

@@ -3,7 +3,7 @@ import { packed, put, removePrefix } from '../../cluster/etcd/txn'
 
 /**
  * Simulates a cluster whose nodes restart with older data.
- * @returns a function that undoes every write to these keys since this call, and deletes the leased keys
+ * @returns a function that undoes every write made to these keys after this call, and deletes the leased keys
  */
 export async function forgetfulFromNow(keys: Connection): Promise<() => Promise<void>> {
   const kept: KeyValue[] = []

@@ -45,7 +45,7 @@ export async function startGoodsVenue({ isRaised = true } = {}): Promise<GoodsVe
   })
   const { manager, cashier } = await venue.start()
   await manager.codes.setArticle({ operationId: newId(), article: programme })
-  // Once the till shows this shift, it also has all earlier writes.
+  // Once the till shows this shift, it has also received all earlier writes.
   const shift = await openShift(manager, 1, 100_00)
   const figures = async (of = shift) =>
     (await manager.drawers.interim({ operationId: newId(), shift: of })).report.sections[0]

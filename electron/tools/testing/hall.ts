@@ -17,7 +17,7 @@ export interface TestHallOptions {
   change?(seat: Seat): Partial<Seat>
 }
 
-/** One ticket type sells the whole hall at this price. */
+/** The single ticket type and price for the whole hall. */
 export const hallTicket = { areaId: 'stalls', ticketType: 'stalls', priceMinor: 30_00 }
 
 /** Puts a hall on sale, in one transaction. @returns its revision. */

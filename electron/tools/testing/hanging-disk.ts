@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** Only root can create such a disk. */
+/** Only root can create a disk that can be frozen. */
 export const mayMount = process.platform === 'linux' && process.getuid?.() === 0
 
-/** A separate disk, for nodes or other data, that a test can freeze so that writes to it block. */
+/** A separate disk for nodes or other data. A test can freeze the disk, which blocks all writes to it. */
 export function makeDisk() {
   const folder = mkdtempSync(join(tmpdir(), 'hanging-disk-'))
   const run = (command: string, ...args: string[]) => execFileSync(command, args, { stdio: 'ignore' })

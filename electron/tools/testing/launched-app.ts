@@ -10,8 +10,8 @@ export interface LaunchedApp extends AsyncDisposable {
 }
 
 /**
- * Starts the application as a host does, with a page, and waits until it can sell. It uses the given cluster, or else
- * its data folder's embedded cluster, which gets `nodes` nodes if it is new.
+ * Starts the application as a host does, opens a page, and waits until the till can sell. Uses the given cluster, or else
+ * the data folder's embedded cluster. A new embedded cluster has `nodes` nodes.
  */
 export async function launchApp(...how: Parameters<typeof beginApp>): Promise<LaunchedApp> {
   const begun = await beginApp(...how)

@@ -15,12 +15,12 @@ import { workerCluster } from './worker-cluster'
 const hourMs = 3_600_000
 
 interface Sizes {
-  /** The number of customers for a performance in 26 hours, for whom an email tomorrow would be too late. */
+  /** The number of customers whose performance starts in 26 hours. An email tomorrow would be too late for them. */
   early: number
-  /** The number of customers for a performance in three days. */
+  /** The number of customers whose performance is in three days. */
   later: number
   perDay: number
-  /** The number of those who are notified on the first day. */
+  /** The number of customers who are notified on the first day. */
   today: number
 }
 

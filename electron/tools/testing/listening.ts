@@ -33,7 +33,7 @@ function socketsOf(pid: number): string[] {
   })
 }
 
-/** Counts the listening sockets of a Linux process and its descendants: on loopback, and on other addresses. */
+/** Counts the listening sockets of a Linux process and its descendants, separately for loopback and other addresses. */
 export function listeningOf(pid: number): { here: number; outside: number } {
   const own = new Set(familyOf(pid).flatMap(socketsOf))
   const addresses = ['/proc/net/tcp', '/proc/net/tcp6'].flatMap(table =>

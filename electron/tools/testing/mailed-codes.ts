@@ -29,7 +29,7 @@ export async function withBusyMailServer(admin: TerminalClient): Promise<AsyncDi
   }
 }
 
-/** Returns an address with the verification code that was emailed to it. */
+/** Returns an email address together with the verification code that was sent to it. */
 export async function proofOf(keys: Connection, purpose: CodePurpose, email: string) {
   const kv = await keys.get(keyspace.mailCode.key(purpose, hash('sha256', email)))
   assert(kv, `No code was sent to ${email}`)

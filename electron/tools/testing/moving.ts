@@ -21,14 +21,14 @@ export async function putOnSale(
   await events.create(seller, newPerformance(eventId, { plan, ticketTypes: [frontTicket(), ...forStanding] }))
 }
 
-/** The input to `sellAtOnce` for a cash sale of these seats at such a performance. */
+/** The input to `sellAtOnce` for a cash sale of these seats at a performance created by `putOnSale`. */
 export function saleOf(eventId: string, slots: readonly number[]) {
   const expectedMinor = slots.length * adultPrice.priceMinor
   const wanted = slots.flatMap(slot => seatOf(eventId, slot))
   return { orderId: newId(), wanted, expectedMinor, payments: cash(expectedMinor) }
 }
 
-/** Accepts the chosen proposal of every party. */
+/** Accepts the chosen proposal for every party. */
 export const asProposed = ({ parties }: Pick<MovePreview, 'parties'>): MoveChoices =>
   parties.map(({ partyId, proposals, chosen }) => ({
     partyId,

@@ -120,7 +120,7 @@ export function notifyingVenue() {
       await caughtUp()
       await Promise.all(notifiers.map(notifier => notifier.look()))
     },
-    /** A notifier whose till crashes on its first delivery, either just before sending it or before the response arrives. */
+    /** A notifier whose till crashes during the first delivery, either just before sending or before the response arrives. */
     dying(till: TestTerminal, when: 'before' | 'after', request: NotifierRequest = {}) {
       const death = { hasDied: false }
       let lastWrite: Promise<unknown> | undefined
@@ -135,7 +135,7 @@ export function notifyingVenue() {
       }
       return Object.assign(death, notifierOf(till, { ...request, connection: { ...till.connection, txn } }))
     },
-    /** The notification emails as they would be sent now, by address. */
+    /** The notification emails as they would be sent now, keyed by address. */
     async letters() {
       await caughtUp()
       const sources = { ...tills.south, clock }

@@ -8,7 +8,7 @@ interface OldSystemBooking {
   count: number
   price: number
   codes: string[]
-  /** All its tickets share one barcode. */
+  /** Whether all the tickets in this booking share one barcode. */
   isParty: boolean
   isCancelled?: boolean
 }
@@ -126,7 +126,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
     )
 
   return {
-    /** Changes some orders, sells some more, and lists them all. */
+    /** Changes some orders, sells some more, and lists all orders. */
     nextFile(): string[] {
       listed = orders.flatMap(validOf).flatMap(placesOf)
       for (const order of orders) {
@@ -158,7 +158,7 @@ export function openOldSystem(seed: number, { needsNumbers = false } = {}) {
       const sold = orders.slice(had).flatMap(order => order.bookings.map(booking => rowOf(order, booking)))
       return [`${headings},Transaction date`, ...[...back, ...sold].map(row => `${row},${day}`)]
     },
-    /** Its valid tickets and barcodes, sorted. */
+    /** The old system's valid tickets and barcodes, sorted. */
     valid: () => ({
       tickets: orders.flatMap(order => validOf(order).flatMap(booking => ticketsOf(order, booking))).sort(),
       codes: orders

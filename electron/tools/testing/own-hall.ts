@@ -13,7 +13,7 @@ export const ownEventId = 'gala'
 
 const adult: Price = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
 
-/** Allows a venue to store wheelchair spaces that replace seats, and prices with conditions. Call it before starting a till. */
+/** Lets a venue store conditional prices, and wheelchair spaces that replace seats. Call this before starting a till. */
 export async function allowOwnHalls(keys: Connection): Promise<void> {
   const { level } = keyspace.config
   await keys.txn({

@@ -13,7 +13,7 @@ import { type MainPort, overMessagePort } from '../../application/router/serve-m
 import { overWebSocket } from '../../application/router/serve-web-socket'
 import { ecsOptions } from '../../platform/logging/ecs'
 
-/** One page's connection to a router. Without a transport it has no `wire`. */
+/** One page's connection to a router. `wire` is absent if there is no transport. */
 export interface PageConnection<Client> {
   client: Client
   wire?: TestSocket
@@ -38,7 +38,7 @@ export type Connect = <Client>(pages: PageRouter) => Promise<PageConnection<Clie
 const clientOver = <Client>(link: ClientLink<Record<never, never>>) =>
   createORPCClient(link as never) as Client
 
-/** Calls the router directly: the reference that the transports are compared with. */
+/** Calls the router directly. The transports are compared against this baseline. */
 const memory: Connect = async <Client>(pages: PageRouter) => {
   const context = pages.openPage(() => {})
   const client = createRouterClient(pages.router, { context }) as Client

@@ -5,7 +5,7 @@ import type { NewEvent } from '../../services/events/making'
 
 const loadedAt = Date.now()
 
-/** The instant `days` days ahead. Repeated calls return the same value. */
+/** The instant `days` days from now. Repeated calls return the same value. */
 export const inDays = (days: number): string => new Date(loadedAt + days * 86_400_000).toISOString()
 
 export const adultPrice: NewPrice = { priceType: 'adult', name: 'Adult', priceMinor: 20_00 }
@@ -44,7 +44,7 @@ export const newPerformance = (eventId: string, change: Partial<NewEvent>, start
   ...change,
 })
 
-/** One adult seat in the first section of such a performance. */
+/** One adult seat in the first section of a performance created by `newPerformance`. */
 export const seatOf = (eventId: string, slot: number): PlaceSelection[] => [
   { pick: 'slot', eventId, areaId: 's1', slot, ticketType: 'front', priceType: 'adult' },
 ]

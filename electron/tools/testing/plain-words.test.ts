@@ -8,7 +8,7 @@ const machineRoom =
 /** Directions to an admin page are allowed in text for any role. */
 const wayForAdmins = /(under|unter) Cluster( → Cluster connection)?|Cluster →/g
 
-/** Files and strings that only admins read, or that users type but no screen displays. */
+/** Files and strings that only admins read, or that users type but never see on a screen. */
 const exempt = [
   /^cluster\/(?!readiness)/,
   /^backups\/(messages|rescue|screens|to-decide) /,

@@ -6,7 +6,7 @@ import jsQR from 'jsqr'
 export interface PrintedPage {
   /** Width and height, to the millimetre. */
   sizeMm: [number, number]
-  /** Excludes spaces, which a PDF reader can only guess at in rotated text. */
+  /** The page's text without spaces, because a PDF reader can only guess where they are in rotated text. */
   text: string
   /** The scannable codes, from top to bottom. */
   codes: string[]

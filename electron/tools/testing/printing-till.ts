@@ -31,7 +31,7 @@ export interface PrintingTill extends AsyncDisposable {
   dataDir: string
 }
 
-/** Starts a terminal in a venue with events on sale, with an admin signed in and a printer that prints tickets automatically. */
+/** Starts a terminal in a venue with events on sale. An admin is signed in, and the printer prints tickets automatically. */
 export async function startPrintingTill(
   more: Partial<PrinterSettings> = {},
   make: Make = {},

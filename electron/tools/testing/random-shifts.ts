@@ -8,7 +8,7 @@ import { currencies } from './random-trade'
 import { closeShift, manager, openShift } from './shifts'
 import type { TestTerminal } from './terminal'
 
-/* Random cash drawer activity to accompany the random sales. Each till uses the tray with its own number. */
+/* Random cash drawer activity to accompany the random sales. Each till uses the tray whose number matches its own. */
 
 const trayOf = ({ id }: TestTerminal) => Number(id.slice(1))
 

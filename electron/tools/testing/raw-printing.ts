@@ -20,7 +20,7 @@ export const printAt = (page: TerminalClient, address: PrinterAddress) =>
 export const openDrawer = async (page: TerminalClient) =>
   (await page.paper.openDrawer({ operationId: newId(), reason: 'Change' })).outcome
 
-/** Waits for a job that has all these values. */
+/** Waits for a print job that matches all these values. */
 export async function jobWith(
   page: TerminalClient,
   wanted: Partial<PrintJobStatus>,
@@ -38,7 +38,7 @@ export async function printReceipt(page: TerminalClient, orderId: string): Promi
   await jobWith(page, { jobId, state: 'printed' })
 }
 
-/** The bytes that the till sends to a network printer for this order's receipt, without the markers that it adds at each end. */
+/** The bytes that the till sends to a network printer for this order's receipt, without the till's start and end markers. */
 export async function receiptOverNetwork(page: TerminalClient, orderId: string): Promise<Buffer> {
   const connections: Promise<Buffer>[] = []
   const server = createServer(socket => connections.push(buffer(socket))).listen(0, '127.0.0.1')

@@ -3,7 +3,7 @@ import { type MirrorOptions, type MirrorState, mirror } from '../../cluster/etcd
 import { quietLog } from './log'
 
 export interface RecordedMirror extends Disposable {
-  /** The value of each key according to the deliveries so far. */
+  /** The value of each key, based on the updates delivered so far. */
   readonly picture: ReadonlyMap<string, string>
   /** The revision of every snapshot, in order. */
   readonly snapshots: readonly number[]

@@ -13,8 +13,8 @@ export interface ReportingCopy extends AsyncDisposable {
   /** The states that the loader has reported so far. */
   readonly states: readonly LoaderState[]
   /**
-   * The rows of each table once the copy has reached `revision` (default: the cluster's newest). Leaves out data that
-   * the cluster itself no longer has.
+   * The rows of each table once the copy has reached `revision` (default: the cluster's latest). Omits data that the
+   * cluster no longer has.
    */
   content(revision?: number): Promise<Record<string, unknown[]>>
 }

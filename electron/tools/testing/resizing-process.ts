@@ -1,6 +1,7 @@
 /**
- * Resizes a data folder's embedded cluster, and kills itself and all its nodes as soon as the given step completes: node
- * --import tsx resizing-process.ts DATA-DIR SIZE [STEP]. It prints one line to stdout describing the state it found.
+ * Resizes a data folder's embedded cluster, and kills itself and all its nodes as soon as the given step completes.
+ * Prints one line to stdout describing the state it found.
+ * Usage: node --import tsx resizing-process.ts DATA-DIR SIZE [STEP]
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -22,7 +23,10 @@ function killEverything() {
   process.kill(process.pid, 'SIGKILL')
 }
 
-/** Maps each step to the next. If a response is lost, as when a member removes itself, the step ends when the next starts. */
+/**
+ * Maps each step to the next. If a step's response is lost, as when a member removes itself, the step ends when the next
+ * one starts.
+ */
 const following: Record<string, string> = {
   addLearner: 'startNode',
   promote: 'counts',

@@ -48,7 +48,7 @@ const ofUpkeep = /^(audit|ledger|step|terminal|era|recovered|stamp|inbox|told):/
 export const booksOf = async (venue: RestoringVenue) =>
   Object.fromEntries(Object.entries(await venue.stored()).filter(([key]) => !ofUpkeep.test(key)))
 
-/** The contents of the tills' files whose names match. */
+/** The contents of the tills' files whose names match `names`. */
 export async function filesUnder(tills: readonly RestoringTill[], names: RegExp): Promise<string> {
   let text = ''
   for (const { dataDir } of tills)

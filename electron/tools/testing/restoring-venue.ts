@@ -79,7 +79,7 @@ export async function startRestoringVenue(floor?: number) {
     /** Resolves when the node responds again, before recovery begins. */
     async replaceBy(path: string): Promise<void> {
       const { revision: seen } = await readRestoreEpoch(keys)
-      // The old folder is renamed with a timestamp in seconds, so each restore needs a different second.
+      // The old folder is renamed with a timestamp in seconds, so no two restores can happen in the same second.
       const at = new Date(Date.now() + 1_000 * restores++)
       await prepareReplacement(path, { dataDir: nodesDir, binary, revision: 0, seen, at, log })
       await nodes.restart()

@@ -17,7 +17,7 @@ export interface SecuredNodeOptions {
   certificate?: KeyPair
   /** Clients must present a certificate issued by this authority. */
   clientAuthority?: string
-  /** Whether the node stores or signs its auth tokens, and how long they last. */
+  /** Whether the node's auth tokens are stored or signed, and how long they last. */
   tokens?: { kind: 'kept' | 'signed'; ttlSeconds: number }
   /** The node serves its metrics at a separate address, which tills are not given. */
   hidesMeasurements?: true
@@ -25,10 +25,10 @@ export interface SecuredNodeOptions {
   quotaBytes?: number
 }
 
-/** One etcd with certificates and users, as a venue would run it. */
+/** A single etcd node with certificates and users, as a venue would run it. */
 export interface SecuredNode extends AsyncDisposable {
   readonly endpoint: string
-  /** The node presents this certificate from the next connection on. */
+  /** Makes the node present this certificate on all new connections. */
   show(certificate: KeyPair): Promise<void>
 }
 
@@ -108,14 +108,14 @@ async function untilServing(log: NodeJS.ReadableStream): Promise<void> {
 export interface EtcdUsers extends AsyncDisposable {
   /** Grants the user read-write or read-only access under the prefix. */
   permit(username: string, prefix: string, what?: 'Readwrite' | 'Read'): Promise<void>
-  /** Revokes that permission. */
+  /** Revokes the user's access under the prefix. */
   forbid(username: string, prefix: string): Promise<void>
 }
 
 /** The superuser. */
 export const root = { username: 'root', password: 'of-root' }
 
-/** Creates `root` and these users, each with a role of the same name that has no permissions, and then enables authentication. */
+/** Creates `root` and these users, then enables authentication. Each user gets a role with the same name and no permissions. */
 export async function demandSignIn(
   { endpoint }: Pick<SecuredNode, 'endpoint'>,
   passwords: Readonly<Record<string, string>>,

@@ -18,6 +18,6 @@ export function setup(): void {
   if (soaking) process.stdout.write(`The seed is ${seed}. TICKETCD_SEED=${seed} repeats this run.\n`)
 }
 
-/** The seeds for a sweep: normally one, or `inSoak` different ones in a soak run. */
+/** The seeds for a sweep: one in a normal run, or `inSoak` different seeds in a soak run. */
 export const seeds = (inSoak: number): number[] =>
   Array.from({ length: soaking ? inSoak : 1 }, (_, n) => seed + n)

@@ -2,8 +2,8 @@ import { isCollected } from '#shared/orders/order-rules'
 import type { Claim, StoredOrder } from '../../data/keyspace'
 
 /**
- * A slot's condition. In etcd, a free slot has no claim. Otherwise the claim determines the condition, except that
- * `reserved`, `paying` and `collecting` (a reservation being paid for) depend on the claim's order.
+ * A slot's condition. In etcd, a free slot has no claim. Otherwise the claim determines the condition. The conditions
+ * `reserved`, `paying` and `collecting` (a reservation being paid for) also depend on the order that owns the claim.
  */
 export type SlotCondition = 'free' | 'held' | 'blocked' | 'reserved' | 'collecting' | 'paying' | 'sold'
 
@@ -11,15 +11,18 @@ export type SlotCondition = 'free' | 'held' | 'blocked' | 'reserved' | 'collecti
 interface SlotStep {
   from: SlotCondition
   to: SlotCondition
-  /** The keys that the transaction compares, and writes or deletes, besides the terminal's sequences and the audit record. */
+  /**
+   * The keys that the transaction compares and then writes or deletes, apart from the terminal's sequences and the audit
+   * record.
+   */
   owner: 'no claim' | 'basket' | 'basket and order' | 'order' | 'both orders' | 'block' | 'block and basket'
   /** The procedures or events that cause the step. */
   by: string
 }
 
 /**
- * Every possible slot transition. A transition from `free` also compares the ticket types that sell the place, or the
- * area in which it is blocked, so that it cannot miss a concurrent edit.
+ * Every possible slot transition. To detect concurrent edits, a transition from `free` also compares the ticket types
+ * that sell the place (or, for a block, the place's area).
  */
 export const slotSteps = {
   hold: { from: 'free', to: 'held', owner: 'no claim', by: 'selling.hold' },
@@ -76,8 +79,8 @@ export const slotSteps = {
 export type SlotStepName = keyof typeof slotSteps
 
 /**
- * Derives a slot's condition from its claim and the order it refers to, if any.
- * @returns undefined for an orphaned claim, meaning a reservation whose order has no matching status
+ * Derives a slot's condition from its claim and the claim's order, if any.
+ * @returns undefined for an orphaned claim, meaning a reservation whose order does not have a matching status
  */
 export function conditionOf(
   claim: Claim | undefined,

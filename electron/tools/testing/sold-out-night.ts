@@ -87,7 +87,7 @@ export function soldOutNight(take: (till: TestTerminal) => void) {
     return (await readList(till, eventId)).wishes
   }
 
-  /** Has a till run its release pass and then its offer pass. @returns each customer's waiting-list status */
+  /** Runs a till's release pass and then its offer pass. @returns each customer's waiting-list status */
   async function served(at = till) {
     const offering = keepOffering(at)
     for (let looks = 0; looks < 2; looks++) await at.caughtUp().then(offering.look)

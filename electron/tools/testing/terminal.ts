@@ -32,9 +32,9 @@ export interface TestTerminal
   readonly id: string
   /** A manager, who approves their own steps. */
   readonly seller: Approved
-  /** The folder that holds its journal. Starting a terminal on the same folder restarts this terminal. */
+  /** The folder that holds the terminal's journal. To restart the terminal, start a new one with the same folder. */
   readonly dataDir: string
-  /** Ends abruptly: nothing is flushed, announced or released. */
+  /** Stops the terminal abruptly: nothing is flushed, announced or released. */
   crash(): void
   /** Waits until the replica has everything that the cluster has acknowledged. */
   caughtUp(): Promise<void>
@@ -50,11 +50,14 @@ export interface TestTerminalOptions {
   clock?: Clock
   /** The number of orders per transaction when moving to another plan. */
   ordersAtOnce?: number
-  /** The release recorded in its audit records. If omitted, the audit does not compare its orders with their postings. */
+  /**
+   * The release named in the terminal's audit records. If omitted, the audit does not compare the terminal's orders with
+   * their postings.
+   */
   version?: string
 }
 
-/** Starts a headless terminal with the same capabilities as training mode, in the same way as the application. */
+/** Starts a headless terminal the way the application does. It has the same capabilities as training mode. */
 export async function startTerminal(
   cluster: Pick<TestCluster, 'connection'>,
   options: TestTerminalOptions,
@@ -137,7 +140,7 @@ export const cash = (amountMinor: number, tenderedMinor = amountMinor) => [
   { method: 'cash' as const, amountMinor, tenderedMinor },
 ]
 
-/** New ids, as a page generates at the start of a sale. */
+/** New ids, like those that a page generates at the start of a sale. */
 export const newSale = () => ({ basketId: newId(), orderId: newId() })
 
 /** A basket with these seats. */

@@ -41,7 +41,7 @@ export function ticketImportsForEachTest(
   async function verdictOn(code: string) {
     const { door } = venue.foyer.staff
     await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
-    // Retry, because a door scan waits only 50 ms for the cluster, unlike an API call.
+    // Retry, because unlike an API call, a door scan waits only 50 ms for the cluster.
     return vi.waitFor(async () => {
       const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
       if (code !== 'nonsense')

@@ -49,7 +49,7 @@ export function twoWindowsForEachTest(take: (windows: TwoWindows) => void, clock
 
   /**
    * Changes the performance's start time, and waits until both tills see the change. Also moves the venue to a time zone
-   * where it is noon, so that the day cannot end before the start.
+   * where it is noon, so that the day cannot end before the performance starts.
    */
   async function startIn(minutes: number) {
     const { keys, till, other } = windows

@@ -13,11 +13,11 @@ export interface UnluckyTerminal extends AsyncDisposable {
   till: TestTerminal
   parts: Unattended & { unattended(): Promise<Unattended>; signal: AbortSignal }
   fail(text: string, fault: RequestFault, times?: number): void
-  /** @returns for each delayed transaction, whether it still succeeded */
+  /** @returns whether each delayed transaction still succeeded */
   arrive(): Promise<boolean[]>
 }
 
-/** A stand-in for the unattended terminal, whose transactions fail if they contain a given string. */
+/** A stand-in for the unattended terminal. Its transactions fail if they contain a given string. */
 export async function startUnluckyTerminal(namespace: string): Promise<UnluckyTerminal> {
   const cluster = await workerCluster()
   let plan: { text: string; fault: RequestFault; times: number } | undefined

@@ -27,7 +27,7 @@ export interface VenueOfTest {
     slot: number,
     areaId?: string,
   ): Promise<(Claim & Pick<KeyValue, 'leaseId' | 'modRevision'>) | undefined>
-  /** The claims of the small venue's event, or of one of its areas. */
+  /** The claims for the small venue's event, or for one of its areas. */
   claims(areaId?: string): Promise<(Claim & { slot: number })[]>
   /** A proxy in front of the cluster. Its faults are cleared before the terminals are stopped. */
   proxy(): Promise<FaultProxy>
@@ -37,7 +37,7 @@ interface TestVenueOptions {
   floor?: number
   /** False if the tests write values that no terminal would. */
   audited?: boolean
-  /** For backup tests, because a backup of the worker's shared node would contain the data of all its earlier tests. */
+  /** Gives the tests their own node. A backup of the worker's shared node would contain the data from all earlier tests. */
   ownNode?: boolean
 }
 

@@ -111,7 +111,7 @@ export async function openSmallVenue(connection: Connection, floorCapacity = 200
   })
 }
 
-/** Changes a ticket type of the small venue directly, to simulate data left by an import or an earlier release. */
+/** Changes one of the small venue's ticket types directly, to simulate data left by an import or an earlier release. */
 export async function changeTicketType(
   connection: Connection,
   type: string,

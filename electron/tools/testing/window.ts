@@ -12,7 +12,7 @@ export interface TestWindow {
 }
 
 /**
- * Connects to a browser host at the address that it would open in a browser.
+ * Connects to a browser host, using the address that the host would open in a browser.
  * @param line an open connection to use if the host is on another computer
  */
 export async function openWindow(address: string, line?: Socket): Promise<TestWindow> {

@@ -4,8 +4,8 @@ import { startCluster, type TestCluster } from './cluster'
 let shared: Promise<TestCluster> | undefined
 
 /**
- * The single node shared by all of a worker's test files, each with its own namespace. It starts on first use, and its
- * supervisor stops it when the worker exits.
+ * The single node shared by all of a worker's test files. Each file has its own namespace. The node starts on first use,
+ * and its supervisor stops it when the worker exits.
  */
 export function workerCluster(): Promise<TestCluster> {
   shared ??= startCluster({ nodes: 1, under: inject('clustersFolder') })

@@ -14,11 +14,11 @@ import { useAction } from '../../ui/use-action'
 
 const stayOpen = async () => void (await terminal.system.stayOpen({}))
 
-/** Every window shows the prompt, and answering it once closes them all. */
+/** Every window shows the prompt, and answering it in one window dismisses it in all of them. */
 const windows = new BroadcastChannel('ticketcd.closing')
 windows.onmessage = hide
 
-/** Whether this or any other window has unsaved changes. On mount, it queries the other windows. */
+/** Whether this or any other window has unsaved changes. Queries the other windows on mount. */
 function useIsUnsaved(): boolean {
   const [isElsewhere, setElsewhere] = useState(false)
   useEffect(() => {

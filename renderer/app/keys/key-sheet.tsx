@@ -74,7 +74,7 @@ function Keys({ group }: { group: KeyGroup }) {
   )
 }
 
-/** The key caps of each chord in a row. A row's `shows` overrides them, as a single chord. */
+/** The key caps for each chord in a row. If the row has `shows`, that is displayed instead, as a single chord. */
 function shownKeys(row: KeyRow): string[][] {
   return row.shows ? [[...row.shows]] : row.keys.map(chord => [chord])
 }

@@ -9,7 +9,7 @@ const loadPalette = () => import('../palette/palette')
 const Palette = loadedLater('Palette', loadPalette, Nothing)
 const KeySheet = loadedLater('KeySheet', () => import('./key-sheet'), Nothing)
 
-/** By then the screen itself has loaded. */
+/** The screen itself will have loaded after this delay. */
 const preloadAfterMs = 1_500
 
 /** Renders the open overlay. */

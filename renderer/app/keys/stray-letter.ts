@@ -5,7 +5,7 @@ const fields =
   'input:not([type=checkbox], [type=radio], [data-digits-only]), textarea, select, [role=menu], [role=menu] *'
 const overScreen = '[role$=dialog], [data-takes-letters]'
 
-/** Whether a key types a letter. Ctrl and Alt together are AltGr. */
+/** Whether a key press types a letter. Ctrl+Alt counts as AltGr. */
 const isLetter = ({ key, ctrlKey, altKey, metaKey }: ChordEvent): boolean =>
   /^\p{L}$/u.test(key) && ctrlKey === altKey && !metaKey
 
@@ -13,5 +13,5 @@ const isLetter = ({ key, ctrlKey, altKey, metaKey }: ChordEvent): boolean =>
 export const isOutsideFields = (): boolean =>
   !document.activeElement?.matches(fields) && !document.querySelector(overScreen)
 
-/** Whether a key types a letter that no field would receive. */
+/** Whether a key press types a letter that no field would receive. */
 export const isStrayLetter = (press: ChordEvent): boolean => isLetter(press) && isOutsideFields()

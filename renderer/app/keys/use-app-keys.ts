@@ -30,7 +30,7 @@ function noteDigits(event: KeyboardEvent): void {
   run = goesOn ? { text, at, takeBack: run?.takeBack ?? rememberSums() } : undefined
 }
 
-/** Removes the digits just typed from the amount they were entered into. @returns the digits as typed */
+/** Removes the digits just typed from the amount field that received them. @returns the digits as typed */
 function takeDigits(): string {
   const taken = run
   run = undefined
@@ -49,7 +49,7 @@ function rememberSums(): () => void {
 
 const paletteFocus = '[data-own-keys]'
 
-/** Buffers typed text for the palette until it has the focus: users start typing right after opening it. */
+/** Buffers typed text until the palette has the focus, because users start typing right after opening it. */
 function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
   if (key === 'Escape') closeOverlay()
   else if (key === 'Enter') useOverlay.setState({ isEntered: true })
@@ -60,7 +60,7 @@ function typeAhead({ key, ctrlKey, altKey, metaKey }: KeyboardEvent) {
 
 const actionKey = /^(F[1-9]|F10|Alt\+[A-Z])$/
 
-/** The elements that a held-down Enter activates repeatedly. */
+/** The elements that are activated repeatedly while Enter is held down. */
 const pressedByEnter = 'button, a, input, select'
 
 /** Handles the keys that work on every screen, and prevents the browser's default action for the counter's keys. */
@@ -75,13 +75,13 @@ export function useAppKeys(): void {
       if (isKeptFromBrowser(event)) event.preventDefault()
     }
     const stopHearing = hearKeys('shell', event => {
-      // Re-add the listener, so that it runs after those of screens opened since.
+      // Re-add the listener, so that it runs after any listeners that screens have added in the meantime.
       window.removeEventListener('keydown', last)
       window.addEventListener('keydown', last)
       noteDigits(event)
       if (!event.repeat && !/^\d$/.test(event.key)) tellIdleKey(undefined)
       const focused = document.activeElement
-      // A held-down Enter was meant for the control that had the focus first, not for the next one.
+      // If Enter is held down, it was meant for the control that had the focus first, not for the next one.
       if (event.repeat && event.key === 'Enter' && focused?.matches(pressedByEnter)) return true
       if (event.key === 'Escape' && useOverlay.getState().open === 'keys') {
         closeOverlay()

@@ -6,15 +6,15 @@ export interface SearchableItem {
   also?: string | undefined
   /** Synonyms must match in full, so that `logo` does not find `log out`. */
   needsWholeWord?: boolean
-  /** The labels shown on it. */
+  /** The labels shown on the item. */
   labels?: readonly string[]
 }
 
 const furthest = 3
 
 /**
- * 0 if the title matches, 1 for the first synonym, 2 for the title and any synonyms, and 3 for those plus a label.
- * Negative if nothing matches.
+ * How far an item is from the typed text: 0 if the title matches, 1 if the first synonym matches, 2 if the match needs
+ * the title and any synonyms, and 3 if it also needs a label. Negative if nothing matches.
  */
 function distance(typed: string, { title, also = '', labels = [], needsWholeWord }: SearchableItem): number {
   const all = `${title} ${also}`
@@ -53,11 +53,11 @@ export function closest<Entry extends SearchableItem>(
   }))
 }
 
-/** The labels in a card's section of the catalogue, meaning the strings that are not sentences. */
+/** The labels in a card's section of the catalogue. Any string that is not a sentence counts as a label. */
 const labelsIn = (words: object): [key: string, label: string][] =>
   Object.entries(words).filter(([, text]) => typeof text === 'string' && !text.endsWith('.'))
 
-/** The search terms for a settings card. `also` has synonyms for the card, and `ofFields` has synonyms for its labels, by key. */
+/** The search terms for a settings card. `also` has synonyms for the card, and `ofFields` maps label keys to synonyms. */
 export const namedCard = (
   words: { title: string },
   also: string,

@@ -12,7 +12,7 @@ import { paletteText } from '../../ui/text'
 import type { PaletteEntry } from './entry'
 import { useGroups } from './use-groups'
 
-/** Finds any event, order, customer, page or setting, and runs any available action. It captures all keys while open. */
+/** Finds any event, order, customer, page or setting, and runs any available action. Captures all keys while open. */
 export function Palette({ screens }: { screens: readonly Screen[] }) {
   return (
     <Dialog.Root open onOpenChange={open => open || closeOverlay()}>
@@ -53,7 +53,7 @@ function Content({ screens }: { screens: readonly Screen[] }) {
     if (active) listRef.current?.querySelector('[data-active]')?.scrollIntoView({ block: 'nearest' })
   }, [active])
 
-  // If Enter is pressed before the results arrive, open the first match when they do.
+  // If Enter is pressed before the results arrive, open the first match as soon as it appears.
   const isAwaited = useOverlay(state => state.isEntered)
   useEffect(() => {
     if (!isAwaited || search === 'old') return

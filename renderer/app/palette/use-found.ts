@@ -18,7 +18,7 @@ export interface FoundGroup {
 
 /**
  * Each finder's results for `text`, as soon as they arrive. The previous results are kept until then, so that the list
- * does not flicker. A finder that fails has no results and does not affect the others.
+ * does not flicker. If a finder fails, it has no results and the others are unaffected.
  */
 export function useFound(
   finders: readonly Finder[],

@@ -108,7 +108,7 @@ export function useGroups(
     ]),
     ...things.filter(isLoose),
   ]
-  // A screen's exact name selects that screen, even though `tonight` also finds today's events.
+  // Typing a screen's exact name selects that screen, even though `tonight` also finds today's events.
   const named = isWide ? screens.find(({ name }) => folded(name) === folded(text.trim())) : undefined
   const isNamed = ({ entries }: PaletteGroup) => Number(entries.some(({ id }) => id === named?.path))
   all.sort((one, other) => isNamed(other) - isNamed(one))

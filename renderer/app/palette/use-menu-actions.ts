@@ -22,7 +22,7 @@ export function useMenuActions(): PaletteEntry[] {
       title: label,
       keys,
       run() {
-        // Close immediately, so that the next keys reach the dialog that the action opens.
+        // Close immediately, so that the next key presses reach the dialog opened by the action.
         closeOverlay()
         if (user) choose(user, navigate)
       },

@@ -14,12 +14,12 @@ interface PaletteDestination extends Pick<PaletteEntry, 'title'> {
   path: string
   also?: keyof typeof words.otherWordsText
   needs?: RequiredRole
-  /** The page it appears on within its screen. */
+  /** The page that the entry appears on, within its screen. */
   on?: string
   prepare?(): void
 }
 
-/** Every declared action, page and setting that this user may open. */
+/** Every declared action, page and setting that this user is allowed to open. */
 export function usePlaces(screens: readonly Screen[], typed: string, open: (path: string) => void) {
   const role = useUser()?.role
   const entryOf = ({ title, path, also, needs, on, prepare }: PaletteDestination): PaletteEntry[] => {

@@ -12,11 +12,14 @@ const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
   test: ['test', 'code', 'text', 'other', 'product'],
 }
 
-/** Whether the focused field expects a gift card or voucher, and the venue has none with this code. */
+/** Whether the focused field expects a gift card or voucher, but this code matches neither. */
 export const isUnknownCard = ({ is }: Recognised): boolean =>
   focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
 
-/** Whether a burst of keys without Enter or Tab was a scan, because the field expects one or the keys look like a barcode. */
+/**
+ * Whether a burst of keys without Enter or Tab counts as a scan. It does if the field expects a scan or the keys look
+ * like a barcode.
+ */
 export const isScanIn = (field: ScanTargetField, scan: ScannerBurst): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)
 

@@ -13,7 +13,7 @@ import { guess, type Recognised, recognise } from './recognise'
 /** The path that a scanned code opens, or a message if it opens nothing. */
 type ScanDestination = { path: string } | { says: string }
 
-/** How much of a code a message shows: a signed code is long, and its beginning identifies it. */
+/** The number of characters of a code to show in a message. A signed code is long, and its beginning is enough to identify it. */
 const toldCharacters = 24
 const told = (code: string) => (code.length > toldCharacters ? `${code.slice(0, toldCharacters)}…` : code)
 
@@ -33,7 +33,7 @@ export async function openScan(scan: ScannerBurst): Promise<ScanDestination | 'f
   }
 }
 
-/** During a sale or an order payment, applies a scanned gift card or voucher as if its shortcut had been pressed first. */
+/** During a sale or an order payment, applies a scanned gift card or voucher as if the cashier had pressed its shortcut first. */
 async function usedInSale(scanned: Recognised): Promise<boolean> {
   const isAtCounter = location.hash.startsWith('#/counter')
   const key = isAtCounter && possibleNow().find(({ row }) => row.does === scanned.is)

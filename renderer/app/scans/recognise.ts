@@ -3,7 +3,7 @@ import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { readingsOf, type ScanDecoding } from '../../ui/scanner/strokes'
 import { bestOf, type CodeFormat, longestCode } from './shapes'
 
-/** An identified scan: one of this venue's gift cards or vouchers, or otherwise a guess based on its format. */
+/** An identified scan. If it is not one of this venue's gift cards or vouchers, its type is guessed from its format. */
 export interface Recognised {
   is: CodeFormat | 'gift' | 'voucher'
   code: string
@@ -32,7 +32,7 @@ export async function recognise(scan: ScannerBurst): Promise<Recognised> {
   const { shape, text } = bestOf(readings)
   const proven = known?.reading ?? (shape === 'order' || shape === 'test' ? text : undefined)
   const way = readings.find(reading => reading.text === proven)?.way
-  // Remember the mode for codes that are not registered yet, such as a new gift card's.
+  // Remember the scanner's mode, for use with codes that are not registered yet, such as a new gift card's.
   if (way && readings.length > 1) localStorage.setItem(storageName, way)
   if (!known) return { is: shape, code: text }
   const { kind, code, reading, isTicketToo } = known

@@ -15,7 +15,7 @@ import { openScan } from './open-scan'
 
 const shownForMs = 10_000
 
-/** A busy computer may deliver a scan's first letters long before the rest, in which case they will have opened a search. */
+/** A busy computer may deliver a scan's first letters long before the rest. Those letters will then have opened a search. */
 function closeSearchBegunBy({ codes }: ScannerBurst): void {
   const { open, onlyFinds, text } = useOverlay.getState()
   const typed = codes[0]?.map(({ key }) => key).join('')
@@ -25,8 +25,8 @@ function closeSearchBegunBy({ codes }: ScannerBurst): void {
 }
 
 /**
- * Opens a scanned code from any screen. If there is nothing to open, a notice shows the code and what to do. Also reports
- * keystrokes lost after the scan.
+ * Opens a scanned code from any screen. If there is nothing to open, shows a notice with the code and what to do. Also
+ * reports keystrokes that were lost after the scan.
  */
 export function Scans() {
   const [, navigate] = useLocation()

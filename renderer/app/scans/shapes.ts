@@ -2,9 +2,9 @@ import { id } from '#shared/base/ids'
 import { isTestTicket, scannedTicket } from '#shared/codes/ticket-code'
 import type { DecodedScan } from '../../ui/scanner/strokes'
 
-/** Such as `T01`. The demo uses `F01`, and `populate` generates ids like `P1-3`. */
+/** A terminal id such as `T01`. The demo uses `F01`, and `populate` generates ids like `P1-3`. */
 const terminalId = String.raw`(?:[A-Z]\d{2,}|P\d+-\d+)`
-/** A complete order, receipt or invoice number. A partial `T01-000123` must not open order 1. */
+/** A complete order, receipt or invoice number. A partial scan of `T01-000123` must not open order 1. */
 const number = String.raw`${terminalId}-[RI]?\d{6,}`
 const matches = (pattern: string) => (text: string) => new RegExp(pattern, 'i').test(text)
 
@@ -22,9 +22,9 @@ const shapes = {
   /** The start or end of a number, or a fragment of a ticket code. */
   part: matches(String.raw`^([A-Z]\d{2,3}(-[RI]?\d{0,5})?|\d{0,2}-[RI]?\d{6}|[A-Z2-7]{32,})$`),
   product: isProductNumber,
-  /** It could be a voucher or a gift card. */
+  /** A code that could belong to a voucher or a gift card. */
   code: (text: string) => id.safeParse(text).success,
-  /** Such as a web address. */
+  /** Plain text, such as a web address. */
   text: matches('^[ -~]+$'),
   other: () => true,
 }

@@ -16,7 +16,7 @@ export function ShareField(props: Omit<ComponentProps<typeof TextField>, 'label'
   return <TextField {...props} label={text.label} hint={text.hint} inputMode="numeric" />
 }
 
-/** Changes the limit on unpaid places for an API key. */
+/** Changes an API key's limit on unpaid places. */
 export function ShareForm({ of: key, onEnd }: { of: ApiKey; onEnd(): void }) {
   const { field, action, submit } = useForm({
     blank: () => ({ share: String(key.sharePercent ?? unpaidShare.usually) }),

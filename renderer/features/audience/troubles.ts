@@ -29,7 +29,10 @@ export const outOfOrder = (what: keyof typeof codes): KioskError => ({
 export const notPaid = (why: CardProblem): KioskError =>
   why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
 
-/** Turns a call failure into a message for customers, because the staff messages mention keys, tills and other people. */
+/**
+ * Turns a call failure into a message for customers. The staff messages are unsuitable because they mention keys, tills
+ * and other people.
+ */
 export function troubleOf(failure: unknown): KioskError {
   if (failure instanceof Disconnected) return outOfOrder('notConnected')
   if (isRefusal(failure, 'WINDOW_CANNOT')) {

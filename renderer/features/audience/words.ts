@@ -1,4 +1,4 @@
-/* The kiosk changes language without a reload, which would end the visit. Always read these during rendering. */
+/* The kiosk changes language without reloading, because a reload would end the visit. Always read these texts during rendering. */
 
 import type { Language } from '#shared/base/language'
 import * as english from '#shared/languages/en/audience'

@@ -15,7 +15,7 @@ const tries = createTryIds()
 
 type MissingSalesTills = Pick<MissingSales, 'tills'>
 
-/** Tills that have yet to report their sales. Each stays pending until an admin confirms that it will not come back. */
+/** Tills that have yet to report their sales. A till stays pending until an admin confirms that it will not come back. */
 export function AwaitedTills({ tills }: MissingSalesTills) {
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const { title, about, aboutShared, giveUp } = backupsText.awaited

@@ -13,7 +13,7 @@ import { LastBackup } from './last-backup'
 import { StickCard } from './stick-card'
 import { ToDecide } from './to-decide/to-decide'
 
-/** Shows whether the venue could recover from a disaster, and offers the restore. */
+/** Shows whether the venue could recover from a disaster, and offers to restore a backup. */
 export function BackupsPage() {
   const now = useBackups()
   const [chosenName, setChosenName] = useState<string>()

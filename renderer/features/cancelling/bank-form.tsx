@@ -23,9 +23,12 @@ const tries = createTryIds()
 interface BankFormProps {
   event: Event
   listed: readonly ConcernedParty[]
-  /** The subset that matches the search. */
+  /** The parties that match the search. */
   found: readonly ConcernedParty[]
-  /** The ticked order ids. An order that a till refunds concurrently stays in the list, so that the response reports it. */
+  /**
+   * The ids of the ticked orders. If a till refunds one of them in the meantime, it stays in this list so that the
+   * response reports it.
+   */
   ticked: readonly string[]
   onTicked(orderIds: readonly string[]): void
   onChanged(): Promise<void>

@@ -21,7 +21,7 @@ const shown = {
   bank: ['name', 'number', 'payment', 'money'],
 } as const
 
-/** An address that is too long for its column breaks before its @. */
+/** An address that is too long for its column wraps before the @. */
 function Address({ address }: { address: string }) {
   const at = address.lastIndexOf('@')
   return (

@@ -24,7 +24,7 @@ import { Question } from './question'
 
 const { cancel, postpone } = laterText.cancellingText
 const monthMs = 30.44 * 86_400_000
-/** Warn about dates this far ahead, because a past date entered without a year is interpreted as next year. */
+/** Warn about dates at least this far ahead, because a past date entered without a year is taken to mean next year. */
 const farMonths = 9
 
 interface DecisionProps {
@@ -126,7 +126,7 @@ function Postpone({ concerned, onDone, onLeave }: ActProps) {
       months >= farMonths ? postpone.far(months) : undefined,
     ]
     const check = terminal.cancelling.checkDate({ eventId, start })
-    // Accept a typed-ahead confirmation, unless there is a warning to read first.
+    // Accept a confirmation that was typed ahead, unless there is a warning to read first.
     keysWaitFor(
       check.then(
         found => !found.overlaps && !found.otherPlan && !ofDate.some(Boolean),

@@ -76,7 +76,7 @@ function moneyDue({ answers }: Recording) {
   }))
 }
 
-/** The performance was abandoned after the customers were admitted, and the cancellation has not yet reached their order. */
+/** The performance was abandoned after the customers were admitted. The cancellation has not yet been applied to their order. */
 function notReached({ answers }: Recording) {
   const view = answers['orders.view'].value
   view.used = view.order.lines.map(({ placeLabel }) => ({ placeLabel, at }))

@@ -40,7 +40,7 @@ interface CustomerListsProps {
   onChanged(): Promise<void>
 }
 
-/** The lists of all customers, those to phone and those to refund by bank transfer, for viewing, printing or export. */
+/** Three lists to view, print or export: all customers, those to phone, and those to refund by bank transfer. */
 export function GuestLists({ concerned, isManager, onChanged }: CustomerListsProps) {
   const { event, parties } = concerned
   const [, navigate] = useLocation()

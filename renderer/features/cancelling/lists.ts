@@ -67,7 +67,7 @@ export function rowsOn(
   return byPerson([...byPhone, ...waiters])
 }
 
-/** The number of people on the phone list who have a phone number and are not yet ticked off. */
+/** The number of people on the phone list who have a phone number and have not been ticked off yet. */
 export function stillToRing(concerned: Concerned): number {
   const rung = new Set(concerned.rung)
   return rowsOn('phone', concerned).filter(row => row.phone && !hasTick(row, rung)).length
@@ -113,7 +113,7 @@ export function sumsOf({ event, parties }: Concerned) {
   }
 }
 
-/** Exports a list as CSV. The bank list has one line per amount, with the details that identify its payment. */
+/** Exports a list as CSV. The bank list has one line per amount, with the details that identify the payment. */
 export function listAsCsv(
   list: CancellationListName,
   concerned: Concerned,

@@ -9,7 +9,7 @@ import { useConcerned } from './use-concerned'
 const text = laterText.cancellingText
 const againMs = 20_000
 
-/** Only a cancelled or postponed performance has figures to show, so the others do not query the terminal. */
+/** Only a cancelled or postponed performance has figures to show, so the terminal is not queried for other performances. */
 export function CancellingSummary({ event }: { event: EventSummary }) {
   return event.status === 'cancelled' || event.postponedFrom ? (
     <StillDue event={event} />

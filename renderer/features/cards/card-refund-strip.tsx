@@ -15,11 +15,14 @@ import { useAction } from '../../ui/use-action'
 
 const text = cardTerminalText.byHandTask
 
-/** A second press within this time is a bounce, and must not confirm the next customer's refund. */
+/** A second press within this time is treated as accidental, and must not confirm the next customer's refund. */
 const bounceMs = 1_500
 let confirmedAt = Number.NEGATIVE_INFINITY
 
-/** Shown on every screen until the cashier confirms keying a refund into the card terminal, or leaves it as due. */
+/**
+ * Shown on every screen until the cashier either confirms that they entered the refund on the card terminal, or leaves it
+ * outstanding.
+ */
 export function CardRefundStrip() {
   const refund = useCardRefunds(({ refunds }) => refunds.at(-1))
   return refund && <OneRefund key={refund.only} refund={refund} />
@@ -48,7 +51,7 @@ function OneRefund({ refund }: { refund: CardRefund }) {
     if (performance.now() - confirmedAt < bounceMs) return
     await terminal.orders.paidBack({ orderId, operationId, only })
     confirmedAt = performance.now()
-    // Clear the counter's notice if it asked for this refund.
+    // Clear the counter's notice if it is the reminder for this refund.
     const { what } = tillText.tender.refundDue(number, amountMinor, currency)
     if (useNotice.getState().notice?.what === what) notify(undefined)
     forgetCardRefund(only)

@@ -10,7 +10,7 @@ import { failureSentence } from '../../ui/text/failures'
 import { cardTerminalText as text } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
-/** Shows pending card refunds and lost receipts on every screen of a till with an integrated card terminal. */
+/** On a till with an integrated card terminal, shows pending card refunds and lost receipts on every screen. */
 export function CardTerminalStrip() {
   useEffect(followCardDesk, [])
   const { running, owed, given, unprinted } = useCardDesk()

@@ -11,7 +11,7 @@ import { useAction } from '../../ui/use-action'
 const text = cardTerminalText.settings
 type CardTestSettings = Input<'cardTerminal', 'test'>['terminal']
 
-/** Tests the card terminal with `settings`, whether saved or not. `settings` is undefined while any field is invalid. */
+/** Tests the card terminal with `settings`, even if they are unsaved. `settings` is undefined while any field is invalid. */
 export function CardTerminalTrial({ settings }: { settings: CardTestSettings | undefined }) {
   const [answer, setAnswer] = useState<Awaited<ReturnType<typeof terminal.cardTerminal.test>>>()
   const test = useAction(async (wanted: CardTestSettings) => {

@@ -20,7 +20,7 @@ import { type FormProblems, useForm } from '../../ui/use-form'
 const text = codesText.articles
 const { problems: say } = settingsText
 
-/** A new merchandise item defaults to the venue's ticket tax. */
+/** A new merchandise item defaults to the tax that the venue charges on tickets. */
 function draftOf(edited: MerchandiseItem | undefined) {
   const { tax } = edited ?? useTerminal.getState().welcome?.charges ?? {}
   return {
@@ -33,7 +33,7 @@ function draftOf(edited: MerchandiseItem | undefined) {
 }
 type MerchandiseDraft = ReturnType<typeof draftOf>
 
-/** Adds a merchandise item, or changes or removes the `edited` one. */
+/** Adds a merchandise item, or changes or removes the item given in `edited`. */
 export function ArticleForm(props: {
   edited: MerchandiseItem | undefined
   currency: string
@@ -54,7 +54,7 @@ export function ArticleForm(props: {
     await tries.send(terminal.codes.removeArticle, { articleId: draft.articleId })
     onDone()
   })
-  // Receipts print only the tax name, so replace it in case it mentions the old rate.
+  // Receipts print only the tax name, so replace the name in case it mentions the old rate.
   const onRate = (rate: string) => set({ rate, taxName: rate.trim() && text.taxNamed(rate.trim()) })
 
   return (

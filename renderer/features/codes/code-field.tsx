@@ -3,7 +3,7 @@ import { IconButton } from '../../ui/button'
 import { TextField } from '../../ui/field'
 import { codesText } from '../../ui/text/later'
 
-/** A field with a suggested code, which the user may overwrite. */
+/** A field with a suggested code, which the user can overwrite. */
 export function CodeField(props: {
   value: string
   error: string | undefined

@@ -4,9 +4,9 @@ import type { Finder } from '../../ui/finder'
 import { orderPath } from '../../ui/paths'
 import { formatMoney, refusalText } from '../../ui/text'
 
-/** Finds a gift card by its full code. The result opens the order in which it was sold. */
+/** Finds a gift card by its full code. The result opens the order that the card was sold in. */
 export const giftCard: Finder['find'] = async (text, signal) => {
-  // Skip searches that look like names, as most do: looking up an unknown code reads every code.
+  // Most searches are for names. Skip those, because looking up an unknown code requires reading every code.
   if (!/[\d-]/.test(text)) return []
   const gift = await terminal.codes.gift({ code: text }, { signal })
   const { code, balanceMinor, currency, orderId } = gift

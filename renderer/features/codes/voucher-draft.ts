@@ -61,8 +61,8 @@ export function voucherDraftOf(voucher: VoucherView, timeZone: string, currency:
 }
 
 /**
- * The draft's validation errors, by field name.
- * @param madeAtMs the creation time of a new voucher, which must expire after it
+ * The draft's validation errors, keyed by field name.
+ * @param madeAtMs the creation time of a new voucher; its expiry must be later than this
  */
 export function voucherProblems(
   draft: VoucherDraft,

@@ -119,7 +119,7 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
   )
 }
 
-/** Selects all events or specific upcoming ones. A selected event stays selected after it ends. */
+/** Selects all events or specific upcoming ones. An event stays selected even after it has ended. */
 function EventChoice({
   draft,
   problem,

@@ -10,7 +10,7 @@ import { hasThree, namesOf, saferSentence, waySentence } from './way'
 
 const text = computersText
 
-/** Shows the venue's cluster mode, a diagram of its computers and the admin actions for each. */
+/** Shows the venue's cluster mode, a diagram of its computers and the admin actions for each computer. */
 export function ComputersCard({ topology }: { topology: Topology }) {
   const { computers, isShared, canSell, asksForVotes } = topology
   const [chosenId, setChosenId] = useState<string>()

@@ -33,7 +33,7 @@ export function ContactFields(props: {
   autoFocus?: boolean
 }) {
   const { draft, problems, onChange, emailHint, autoFocus = false } = props
-  // The name from the search is only a suggestion, so typing replaces it.
+  // The name taken from the search is only a suggestion, so typing replaces it.
   const [offered] = useState(draft.name)
   const selectIfFirst = ({ target }: FocusEvent<HTMLInputElement>) =>
     autoFocus && target.value === offered && target.select()

@@ -7,7 +7,7 @@ import { terminal } from '../../transport'
 
 export const doorPath = '/door'
 
-/** Long enough for a normal start-up, which should neither offer the door screen nor wait for its list. */
+/** Long enough for a normal start-up to finish. A normal start-up should not offer the door screen or wait for the door's list. */
 const slowStartMs = 4_000
 
 export const useNotice = create<DoorNotice>(() => ({ isOffered: false, admitsSalesTo: [] }))

@@ -22,7 +22,7 @@ export function DoorOffer() {
   )
 }
 
-/** Warns the cashier that tickets sold here are admitted on sale, so they scan as "already in" at every door. */
+/** Warns the cashier that tickets sold here count as admitted immediately, so they scan as "already in" at every door. */
 export function AdmitsSalesStrip() {
   return (
     <aside

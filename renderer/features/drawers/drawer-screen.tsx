@@ -57,7 +57,7 @@ export function DrawerScreen() {
   )
 }
 
-/** Shows the count, then its Z report once the shift is closed, whether by this window, another till or a provisional count. */
+/** Shows the count, and then the Z report once the shift has been closed by this window, another till or a provisional count. */
 function CountOrClosed({ venue, mark }: { venue: DrawersState; mark: ShiftMark }) {
   const { shift } = drawerAt(venue, mark.drawer)
   if (shift?.number !== mark.number) return <Redirect to={closedShiftPath(mark)} replace />

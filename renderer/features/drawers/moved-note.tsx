@@ -26,7 +26,7 @@ export function MovedNote(props: { moved: MovementSummary; onReversed?(): void; 
         {formatMoney(amountMinor, currency)}
       </Callout>
       {reversed === number ? (
-        // No slip here, because it would wrongly state that the cash had moved.
+        // Offer no slip here, because it would wrongly state that the cash had moved.
         <div className="flex">{children}</div>
       ) : (
         <PaperButtons paper={{ is: 'slip', day, number }}>

@@ -29,13 +29,16 @@ interface OpeningProps {
   venue: DrawersState
   /** The trays to choose from. The first is suggested. */
   trays: readonly [Drawer, ...Drawer[]]
-  /** Set when a sale or order step needs a shift first: the explanation and the button label. */
+  /** The explanation and button label to show when a sale or order step is waiting for a shift to start. */
   waiting?: { why: string; confirm: string } | undefined
   onLeave(): void
   onDone(): void
 }
 
-/** Puts a tray into this till. A paused tray resumes unchanged; any other starts with its float. Arrow keys select the tray. */
+/**
+ * Puts a tray into this till. A paused tray resumes unchanged, and any other tray starts with its float. The arrow keys
+ * select the tray.
+ */
 export function OpeningForm(props: OpeningProps) {
   useHelpTopic('counter/cash-drawer#start-a-shift')
   const form = <TrayForm {...props} />

@@ -31,7 +31,7 @@ interface DocumentNumbersProps {
   onLeave?(): void
 }
 
-/** After a restore that missed a till's data, asks for the last printed numbers before a form can allocate a new one. */
+/** If a restore missed a till's data, asks for the last printed numbers before any form can allocate a new number. */
 export function PaperNumbersFirst({ children, ...props }: DocumentNumbersProps & { children?: ReactNode }) {
   const tills = useDrawers(venue => venue?.asksPaperOf)
   return tills ? <PaperNumbersForm tills={tills} {...props} /> : children

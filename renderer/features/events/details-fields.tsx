@@ -34,7 +34,7 @@ export interface DetailsFieldsProps {
   details: Details
   choices: EventChoices
   problems: EventProblems
-  /** True if any places are claimed, which locks the currency. */
+  /** True if any places are claimed. The currency then cannot be changed. */
   currencyFixed: boolean
   /** The event uses a seating plan, which determines its location. */
   hasPlan: boolean

@@ -23,7 +23,7 @@ export interface TicketDraft {
   note: string
   validOn?: string[] | undefined
   sells: SellsDraft | undefined
-  /** The typed prices by price type. A price type that is left empty is not offered. */
+  /** The prices as typed, keyed by price type. A price type that is left empty is not offered. */
   prices: Record<string, string>
   /** The limit per order, as typed. Empty means unlimited. */
   limit: string
@@ -35,7 +35,7 @@ export interface EventDraft {
   plan?: PlanVersionId | undefined
   /** Excludes the plan's sections, since an event always has all of them. */
   areas: AreaDraft[]
-  /** The price types that the tickets may use. */
+  /** The price types that the tickets can use. */
   columns: PriceKind[]
   tickets: TicketDraft[]
   /** The tickets for previously selected halls, latest first. Reselecting a hall restores its prices. */
@@ -130,12 +130,15 @@ export function blankArea(taken: readonly AreaDraft[]): AreaDraft {
   return { areaId, kind: 'general-admission', name: '', capacity: '' }
 }
 
-/** Whether two parts of a draft are equal. Comparing JSON works: they are plain data, always built in one order. */
+/**
+ * Whether two parts of a draft are equal. Comparing JSON is safe, because they are plain data whose keys are always in
+ * the same order.
+ */
 export function saysTheSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** For an event with an end time, the start of each day (up to two months), for use in passes. Empty for a one-day event. */
+/** The start of each day of an event that has an end time, for up to two months. Used for passes. Empty for a one-day event. */
 export function daysOf(
   { start, end }: Pick<EventDraft['details'], 'start' | 'end'>,
   timeZone: string,

@@ -22,7 +22,7 @@ export interface EventFormProps {
   locked?: boolean
   /** Shown beside the details. */
   aside?: ReactNode
-  /** A new event can have several dates, in which case the form's times refer to the first. */
+  /** A new event can have several dates, in which case the form's times refer to the first date. */
   dates?: SeveralDates & { problems: EventProblems; card(problems: EventProblems): ReactNode }
   /** Shown above the details. */
   notice?: ReactNode
@@ -53,7 +53,7 @@ export function EventForm(props: EventFormProps) {
     }
   }
   const { problems: found, submit } = useChecked(findProblems, onSend)
-  // Show this error before Save, because no other date would be valid either.
+  // Show this error without waiting for Save, because no other date would be valid either.
   const { longOver } = eventsText.problems
   const isLongOver = startProblem(draft.details.start, standing, Date.now(), timeZone) === longOver
   const problems: EventProblems = isLongOver ? { ...found, start: longOver } : found

@@ -86,9 +86,9 @@ function LiveEvent({
     others,
     reload,
   )
-  // The ticket holders stay listed after a new start time is saved: they still have to be told.
+  // The ticket holders stay listed after a new start time is saved, because they still have to be notified.
   const [firstStart] = useState(now.details.start)
-  // Without edits, the form follows the live event.
+  // Until it is edited, the form shows the event's live values.
   const draft = edited?.wanted ?? now
   const totals = totalsOf(inventory)
   const standing = {

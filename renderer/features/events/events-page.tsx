@@ -15,7 +15,7 @@ import { useEventList, type Which } from './use-event-list'
 /** The list's filter and search text, preserved when returning from an event or production. */
 const useListed = create<{ which: Which; wanted: string }>(() => ({ which: 'coming', wanted: '' }))
 
-/** The new event form resets the list like any other page, because the new event will be under upcoming events. */
+/** Opening the new event form resets the list, as other pages do, because the new event will appear under upcoming events. */
 const keepsList = /^#\/manage\/(events(?!\/(new|copy|dates)\b)|productions)/
 
 window.addEventListener('hashchange', () => {
@@ -25,7 +25,7 @@ window.addEventListener('hashchange', () => {
 const text = eventsText
 const kinds: readonly Which[] = ['coming', 'drafts', 'over']
 
-/** Every event of the venue. The list of upcoming events is live. */
+/** All the venue's events. The list of upcoming events is live. */
 export function EventsPage() {
   const { which, wanted } = useListed()
   const [, navigate] = useLocation()

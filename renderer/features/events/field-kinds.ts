@@ -29,7 +29,7 @@ export const moment = {
   problem: momentProblem,
 } satisfies FieldKind<string | null>
 
-/** Describes the default that applies to these dates when *Sale closes* is empty. */
+/** Describes the default that applies to these dates when the *Sale closes* field is empty. */
 export function closesHint(dates: readonly { end?: string | undefined }[]): string {
   const { salesUntilHint, salesUntilEndHint, salesUntilMixedHint } = eventsText.details
   if (!dates.some(({ end }) => end)) return salesUntilHint
@@ -45,7 +45,7 @@ export const doorsProblem = (typed: string): string | undefined =>
     ? undefined
     : eventsText.problems.doors(doorsMinutesAtMost)
 
-/** The doors time is entered as minutes before the start, so it moves with the start. */
+/** The door opening time is entered as minutes before the start, so it moves with the start. */
 const doors: FieldKind<string | null> = {
   typed: (instant, _, start) => (instant ? String(minutesBefore(start, instant)) : ''),
   read(typed, _, start) {

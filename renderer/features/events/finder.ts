@@ -10,7 +10,10 @@ import { productionText as text } from '../../ui/text/later'
 import { layoutPath } from '../halls/paths'
 import { groupedBy } from './production/grouped'
 
-/** Finds the pages and reports of matching upcoming productions (or else past ones), and the plans of matching halls. */
+/**
+ * Finds the plans of matching halls, and the pages and reports of matching productions. Past productions are included
+ * only if no upcoming one matches.
+ */
 export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   const { schedule, plans } = await terminal.events.choices()
   const coming = schedule.filter(({ name }) => answersTo(typed, name))

@@ -5,7 +5,7 @@ import { useRead } from '../../ui/use-latest'
 
 const text = eventsText.sale.link
 
-/** The event's link in the kiosk, for a poster or a newsletter. */
+/** The link to the event's kiosk page, for a poster or a newsletter. */
 export function GuestLink({ eventId }: { eventId: string }) {
   const { answer } = useRead(() => terminal.venueServer.eventLink({ eventId }), eventId)
   if (!answer) return null

@@ -22,7 +22,7 @@ const canBeReached = ({ buyer, customerPhone }: FoundOrders['rows'][number]) =>
 
 const holderOf = ({ buyer, customerName }: FoundOrders['rows'][number]) => buyer ?? { name: customerName }
 
-/** Loads the next orders alphabetically, starting with buyers who have contact details. */
+/** Loads the next page of orders in alphabetical order, starting with buyers who have contact details. */
 async function readOn(eventId: string, before?: FoundOrders): Promise<FoundOrders> {
   const more: FoundOrders['rows'] = []
   let found = before

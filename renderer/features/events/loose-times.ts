@@ -3,8 +3,8 @@ import { readTyped } from '../../ui/typed-moment'
 import type { EventDraft } from './draft'
 
 /*
- * The end and the sale's closing time may be entered without a date before the start is known. These "loose" times get no
- * fixed date until the event is saved.
+ * The end time and the sale's closing time can be entered without a date before the start is known. These "loose" times
+ * get no fixed date until the event is saved.
  */
 
 const fields = ['end', 'salesUntil'] as const
@@ -21,7 +21,7 @@ export function withTimesPlaced(draft: EventDraft): EventDraft {
   return { ...draft, details }
 }
 
-/** Restores the loose times from `typed` into `next`, for fields that still have the value in `shown`. */
+/** Copies the loose times from `typed` back into `next`, but only for fields whose value is still the same as in `shown`. */
 export function withTimesLoose(next: EventDraft, shown: EventDraft, typed: EventDraft): EventDraft {
   const details = { ...next.details }
   for (const field of fields)

@@ -18,13 +18,13 @@ const linkOf = ({ eventId }: Event, words: string, page = 'event') => (
   </Link>
 )
 
-/** The published version of the event's layout, if the event is on an older one. */
+/** The published version of the event's layout, if the event is on an older version. */
 function newerPlan({ event: { plan }, choices }: MoveProps) {
   const published = publishedIn(choices, plan)
   return plan && published && published.version > plan.version ? published : undefined
 }
 
-/** Shown when a performance's layout has a newer version. Links to the page for moving the performance to it. */
+/** Shown when a performance's layout has a newer version. Links to the page for moving the performance to that version. */
 export function NewerPlanCallout(props: MoveProps) {
   const newer = newerPlan(props)
   return (

@@ -19,7 +19,7 @@ const text = eventsText
 interface NewEventPageProps {
   /** The id of an event to copy. */
   copied?: string | undefined
-  /** The copy uses a date pattern, and the original's other times keep their offset from the start. */
+  /** The copy uses a date pattern. The other times keep the same offset from the start as in the original. */
   isSeries?: boolean
   /** The initial layout. */
   layout?: EventLayoutId

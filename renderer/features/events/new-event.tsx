@@ -34,7 +34,7 @@ const nothingMade = new Set<string>()
 /** The form's input. */
 interface NewEventInputs {
   edited: EventDraft
-  /** The last valid start. The other times are relative to it while the start field is empty or incomplete. */
+  /** The last valid start time. While the start field is empty or incomplete, the other times are relative to this value. */
   lastStart: string
   pattern: EventSeries
   isSeveral: boolean

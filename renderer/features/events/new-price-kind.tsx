@@ -13,7 +13,7 @@ interface NewPriceKindProps {
   onDone(kind?: PriceKind): void
 }
 
-/** Creates a price type from within the event form. Enter adds it without submitting the outer form. */
+/** Creates a price type from within the event form. Enter adds the price type without submitting the outer form. */
 export function NewPriceKind({ known, onDone }: NewPriceKindProps) {
   const [draft, setDraft] = useState(kindDraftOf)
   const [isChecked, setChecked] = useState(false)

@@ -51,8 +51,8 @@ export function fittingItsPlan(draft: EventDraft, choices: EventChoices): EventD
 }
 
 /**
- * Moves the draft to another hall or plan. Tickets that still cover any places are kept, and each new zone and standing
- * area gets a ticket with the previously typed prices (see `withPricesOf`).
+ * Moves the draft to another hall or plan. Tickets that still cover any places are kept. Each new zone and standing area
+ * gets a ticket with the previously typed prices (see `withPricesOf`).
  */
 export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices: EventChoices): EventDraft {
   const before = planIn(choices, draft.plan)
@@ -75,7 +75,10 @@ export function onPlan(draft: EventDraft, plan: PlanChoice | undefined, choices:
   return isSameHall ? complete : withPricesOf(draft, complete)
 }
 
-/** After a change of hall, a ticket gets the prices last typed for a ticket of the same name, or else those in the same row. */
+/**
+ * After a change of hall, each ticket gets the prices last typed for a ticket with the same name. Failing that, it gets
+ * the prices from the same row.
+ */
 function withPricesOf(before: EventDraft, draft: EventDraft): EventDraft {
   const priced = before.tickets.filter(({ prices }) => Object.values(prices).some(Boolean))
   const formerTickets = [...priced, ...(before.formerTickets ?? [])]
@@ -105,7 +108,7 @@ function stillSelling(ticket: TicketDraft, areas: AreaDraft[], zoneIds: string[]
   return zones.length > 0 ? [{ ...ticket, sells: { by: 'zones', zones } }] : []
 }
 
-/** The zones of the draft's seats. A section without a plan has no names for its zones. */
+/** The zones of the draft's seats. In a section without a plan, the zones have no names. */
 export function zonesOf(draft: EventDraft, choices: EventChoices): PlanChoice['zones'] {
   if (draft.plan) return planIn(choices, draft.plan)?.zones ?? []
   const seats = new Map<string, number>()
@@ -137,7 +140,7 @@ export function unsoldIn(draft: EventDraft, choices: EventChoices): Sellable[] {
   return [...zones, ...areas]
 }
 
-/** Returns `tickets` plus a new ticket for each of `unsold`, priced like the `earlier` ticket of the same name. */
+/** Returns `tickets` plus a new ticket for each item in `unsold`, priced like the `earlier` ticket with the same name. */
 export function withTicketsFor(
   unsold: readonly Sellable[],
   tickets: readonly TicketDraft[],

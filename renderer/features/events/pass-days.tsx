@@ -19,7 +19,7 @@ export function PassDays({
   onDraft(draft: EventDraft): void
 }) {
   const timeZone = useTimeZone()
-  // Includes the days from before the event was moved, so that the user can deselect them.
+  // Include the days that the event had before it was moved, so that the user can deselect them.
   const days = [
     ...new Set([...daysOf(draft.details, timeZone), ...draft.tickets.flatMap(({ validOn = [] }) => validOn)]),
   ].sort()

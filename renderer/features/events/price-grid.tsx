@@ -5,7 +5,7 @@ import type { TicketDraft } from './draft'
 import { keyAt, ruleOf } from './price-kinds'
 import { cellLooks, type TicketFieldsProps, TicketRow } from './ticket-row'
 
-/** A row for each ticket, and a column for each price type in the order of the counter's keys. */
+/** A row for each ticket and a column for each price type. The columns are in the same order as the counter's keys. */
 export function PriceGrid({ draft, choices, problems, made, onDraft }: TicketFieldsProps) {
   const { tickets } = draft
   const setTickets = (next: TicketDraft[]) => onDraft({ ...draft, tickets: next })

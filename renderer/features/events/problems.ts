@@ -10,10 +10,10 @@ import { textProblem } from '../../ui/text-problem'
 import { type AreaDraft, daysOf, type EventDraft, type TicketDraft } from './draft'
 import { fieldKinds } from './field-kinds'
 
-/** The event form's validation errors, by field name. */
+/** The event form's validation errors, keyed by field name. */
 export type EventProblems = Partial<Record<string, string>>
 
-/** A saved event may keep a start in the past, and none of its areas can have fewer places than are claimed. */
+/** A saved event is allowed to keep a start time in the past. None of its areas can have fewer places than are claimed. */
 export interface SavedEventStatus {
   start?: string
   claimed: ReadonlyMap<string, number>
@@ -21,15 +21,15 @@ export interface SavedEventStatus {
   areas?: readonly AreaDraft[]
   /** At least one place is sold, reserved or held. */
   hasBuyers?: boolean
-  /** The event may keep a late closing time that was set by another program. */
+  /** The event is allowed to keep a late closing time that was set by another program. */
   closesLate?: boolean
 }
 
 const text = eventsText.problems
 const dayMs = 86_400_000
 /**
- * Events older than this cannot be rescheduled by accident: a date typed without a year is read as a future date, which
- * would move their old tickets to a new night.
+ * Events older than this are protected from accidental rescheduling. A date typed without a year is read as a future
+ * date, which would move the old tickets to a new night.
  */
 const longOverMs = 30 * dayMs
 const { shape: area } = newStandingArea
@@ -44,7 +44,7 @@ export function startProblem(local: string, standing: SavedEventStatus, nowMs: n
   return standing.hasBuyers && before < nowMs - longOverMs ? text.longOver : undefined
 }
 
-/** Whether the sale closes more than a day after the performance, which would keep it listed at the counter. */
+/** Whether the sale closes more than a day after the performance, which would keep the event listed at the counter. */
 export function closesLate({ start, end, salesUntil }: EventDraft['details'], timeZone: string): boolean {
   const at = (local: string) => instantAt(local, timeZone)
   const [until, last] = [at(salesUntil), at(end) ?? at(start)]

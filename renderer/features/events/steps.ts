@@ -12,7 +12,7 @@ export type EventEditStep = (events: EventsClient) => Promise<unknown>
 
 /**
  * Creates an event. `first` is the draft from the first attempt. If that attempt succeeded but its response was lost, the
- * event already exists, and the changes typed since are applied as edits.
+ * event already exists, so any later changes are applied as edits.
  * @returns the event's id
  */
 export async function makeEvent(
@@ -132,7 +132,10 @@ function ticketSteps(
   return [...steps, ...gone]
 }
 
-/** The items only in `before`, the pairs in both, and the items only in `after`. */
+/**
+ * Splits two lists into the items that are only in `before`, the pairs that are in both, and the items that are only in
+ * `after`.
+ */
 export function parted<T>(
   before: readonly T[],
   after: readonly T[],

@@ -56,7 +56,7 @@ export function TicketFields(props: TicketFieldsProps) {
         />
       }
     >
-      {/* Do not use a CSS container here: inside the form's fieldset, Electron 41 stops rendering it after the hall changes. */}
+      {/* Do not use a CSS container here. Inside the form's fieldset, Electron 41 stops rendering the container after the hall changes. */}
       <div ref={body} className="grid grid-cols-1 gap-3 p-4">
         {isNaming && <NewPriceKind known={[...columns, ...others]} onDone={addColumn} />}
         <PriceGrid {...props} />

@@ -18,7 +18,7 @@ import { stepsBetween } from './steps'
 /** The feed delivers a change within milliseconds. This timeout ends the wait if another user edits the event concurrently. */
 const shownWithinMs = 1_000
 
-/** The event when editing began, and the edited draft. */
+/** The event as it was when editing began, and the edited draft. */
 type EventDraftEdit = Record<'seen' | 'wanted', EventDraft>
 const useUnsaved = unsavedDrafts<EventDraftEdit>(({ seen, wanted }) => !saysTheSame(seen, wanted))
 

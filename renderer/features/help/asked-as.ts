@@ -1,4 +1,4 @@
-/** Extra search terms for everyday tasks, where a plain text search would rank another part of the manual first. */
+/** Extra search terms for everyday tasks, for cases where a plain text search would rank the wrong part of the manual first. */
 export const askedAs: Record<string, string[]> = {
   'counter/selling': ['selling'],
   'counter/selling#make-a-cash-sale': ['student', 'concession', 'receipt'],

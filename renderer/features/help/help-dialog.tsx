@@ -63,7 +63,7 @@ export function HelpDialog() {
         onValue={setWords}
         onKeyDown={({ key }) => {
           if (key === 'Enter' && found?.[0]) open(found[0])
-          // The browser then scrolls the focused element.
+          // Focus the content, so that the browser scrolls it in response to the key.
           if (/^(Page|Arrow)(Up|Down)$/.test(key))
             body.current?.querySelector<HTMLElement>('article, button')?.focus()
         }}
@@ -83,14 +83,14 @@ export function HelpDialog() {
   )
 }
 
-/** The scroll position of each visited page when the reader followed a link, for *Back*. */
+/** The scroll position at which the reader left each visited page. *Back* restores it. */
 const leftAt = new WeakMap<ManualLocation, number>()
 
 function Page({ spot, onOpen }: { spot: ManualLocation; onOpen(spot: ManualLocation): void }) {
   const article = useRef<HTMLElement>(null)
   useEffect(() => {
     const top = leftAt.get(spot)
-    // In newer browsers these return a promise, which React would mistake for a clean-up function.
+    // In newer browsers the scroll methods return a promise, which React would mistake for a clean-up function.
     if (top !== undefined) article.current?.scrollTo({ top })
     else article.current?.querySelectorAll('h1, h2, h3, h4')[spot.place]?.scrollIntoView()
   }, [spot])

@@ -49,7 +49,7 @@ export interface ManualSection {
   place: number
   pageTitle: string
   title: string
-  /** Its Markdown, without link targets. */
+  /** The section's Markdown, without link targets. */
   words: string
 }
 

@@ -45,7 +45,10 @@ const index = new MiniSearch({
 })
 index.addAll(parts.map((part, id) => ({ ...part, id })))
 
-/** The sections that mention a shortcut such as `Alt S`, or else match every word by stem or prefix. The best come first. */
+/**
+ * The sections that mention a shortcut such as `Alt S`, or else those that match every word by stem or prefix. The best
+ * matches come first.
+ */
 export function partsWith(words: string): ManualSection[] {
   const key = `\`${words
     .trim()
@@ -69,7 +72,7 @@ export function partsWith(words: string): ManualSection[] {
         const { page = '', words: text = '' } = parts[id] ?? {}
         // UI labels appear in italics, alone or at the end of a menu path.
         const isLabel = queries.length > 1 && labelsIn(text).some(label => label.endsWith(stemsOf(asked)))
-        // A table row that starts with a command or flag is its definition.
+        // A table row that starts with a command or flag defines that command or flag.
         const isDefined = text.includes(`\n| \`${asked}`)
         // Most readers are cashiers.
         return (page.startsWith('counter/') ? 1.5 : 1) * (isLabel || isDefined ? 5 : 1)
@@ -93,7 +96,7 @@ function partsAskedAs(words: string): ManualSection[] {
     .flatMap(spot => parts.filter(({ page, place }) => page === spot.page && place === spot.place))
 }
 
-/** The section's first sentence or table row that matches the most search words. */
+/** The sentence or table row in the section that matches the most search words. The first one wins a tie. */
 export function excerptOf({ words }: ManualSection, asked: string): string {
   const stems = wordsIn(asked).map(stemmer)
   const hits = (sentence: string) => stems.filter(stem => ` ${stemsOf(sentence)}`.includes(` ${stem}`)).length

@@ -24,17 +24,17 @@ import { ReadGuests } from './read-guests'
 
 const text = laterText.guestListsText
 const keyOf = ({ why }: HouseSeatHold) => JSON.stringify(why)
-/** A place returned to an expired hold stays in it for a few seconds. */
+/** A place that is returned to an expired hold stays in the hold for a few seconds. */
 const isOver = ({ releaseAt }: HouseSeatHold['why']) =>
   releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
 
-/** The hold most recently used for guests, by performance. */
+/** The hold most recently used for guests, keyed by performance. */
 const lastUsed = new Map<string, string>()
 
 interface GuestFormProps {
   event: EventSummary
   guestsSoFar: readonly Guest[]
-  /** Rendered below the table of pasted lines. If the input is a single word, it is passed in as a possible search. */
+  /** Rendered below the table of pasted lines. If the input is a single word, that word is passed in as a possible search term. */
   children(word: string): ReactNode
   onDone(): void
 }
@@ -49,8 +49,8 @@ export function GuestForm({
   const { answer: list } = useRead(() => terminal.holds.list({ eventId }), blocked)
   const holds =
     list?.holds.filter(({ why }) => !isOver(why) && maySell(ruleOf(list.rules, why), 'manager')) ?? []
-  // The selection persists across lists, even once the hold is gone, so that the next guests never silently get places
-  // from another hold.
+  // The selection persists from one list to the next, even if the hold no longer exists. Otherwise the next guests could
+  // silently get places from another hold.
   const [from, setFrom] = useState(lastUsed.get(eventId))
   const [only, another] = holds
   if (from === undefined && only && !another) setFrom(keyOf(only))

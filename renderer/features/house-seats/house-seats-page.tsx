@@ -43,7 +43,7 @@ interface HouseSeatSelection {
   leftOut: readonly AreaPlace[]
   terms: readonly BlockWhy[]
   isFromList: boolean
-  /** What was typed under *How many of them*. */
+  /** The text typed in the *How many of them* field. */
   part: string
 }
 const nothing: HouseSeatSelection = { places: [], leftOut: [], terms: [], isFromList: false, part: '' }

@@ -48,7 +48,7 @@ interface SelectionCardProps {
   part: string
   onPart(typed: string): void
   onSelect(places: readonly AreaPlace[]): void
-  /** Seats that were also typed but are unavailable for this performance. */
+  /** Seats that the user typed but that are unavailable for this performance. */
   leftOut: readonly AreaPlace[]
   /** The terms of the holds at the time the places were selected. Empty for available places. */
   terms: readonly BlockWhy[]

@@ -22,7 +22,10 @@ export const placeOfSeat = (plan: SeatPlan, index: number): AreaPlace => ({
   slot: plan.slot[index] ?? 0,
 })
 
-/** Adds the available places in `more` or, if there are none, the held ones. A selection never contains both kinds. */
+/**
+ * Adds the available places in `more` to the selection or, if there are none, the held places. A selection never contains
+ * both kinds.
+ */
 export function withPlaces(
   inventory: PlannedInventory,
   selected: readonly AreaPlace[],
@@ -32,7 +35,7 @@ export function withPlaces(
   return fits ? slotsOf(rangesOf([...selected, ...more].filter(place => fits(inventory, place)))) : selected
 }
 
-/** Picks `count` of these places: the first adjacent run in a row, or otherwise simply the first ones. */
+/** Picks `count` of these places: the first group of adjacent seats in a row if there is one, otherwise the first places listed. */
 export function partOf(plan: SeatPlan, places: readonly AreaPlace[], count: number): readonly AreaPlace[] {
   const seats = places.flatMap(place => seatAt(plan, place) ?? []).sort((a, b) => a - b)
   const first = seats.find((seat, n) => {
@@ -57,7 +60,7 @@ export function placesInWords({ areas, plan }: PlannedInventory, places: readonl
     .join(' · ')
 }
 
-/** The default ticket for each of these places that is on sale. */
+/** The default ticket for each of these places, if the place is on sale. */
 export function ticketsFor(inventory: PlannedInventory, places: readonly AreaPlace[]) {
   const { plan, event } = inventory
   const offers = offersOf(inventory, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)

@@ -65,7 +65,7 @@ function StandingCount(props: SelectorsProps & PlannedInventory['areas'][number]
   )
 }
 
-/** Splits the typed places into those that can be selected and a message about the rest. */
+/** Returns the typed places that can be selected, and a message about the rest. */
 function sortedOut(inventory: PlannedInventory, typed: readonly AreaPlace[]) {
   const others = typed.filter(place => !isFree(inventory, place))
   const taken = others.filter(place => !whyAt(inventory, place))

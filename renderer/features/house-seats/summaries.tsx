@@ -58,7 +58,7 @@ export function HouseSeatsSummary({
   )
 }
 
-/** Guests only take and return held places, so ordinary sales do not require a reload. */
+/** Guest lists only take and return held places, so ordinary sales do not require a reload. */
 export function GuestsSummary({ event: { eventId, blocked, status } }: { event: EventSummary }) {
   const nowMs = useNow(60_000)
   const { answer, state } = useRead(

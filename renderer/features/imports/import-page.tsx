@@ -46,7 +46,7 @@ export function ImportPage() {
         data-takes-files
         onChange={({ target }) => {
           void bring(target.files?.[0])
-          // Otherwise the same file could not be chosen again.
+          // Clear the input, or the same file could not be chosen again.
           target.value = ''
         }}
       />

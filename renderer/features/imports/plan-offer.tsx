@@ -5,7 +5,7 @@ import { importsText } from '../../ui/text/later'
 import { useWaitingPlan } from '../halls/files/waiting-plan'
 import { hallsPath } from '../halls/paths'
 
-/** A plan is previewed in its hall, where it can be drawn. */
+/** Offers to preview a plan file in its hall, where the plan can be drawn. */
 export function PlanOffer({ file }: { file: File }) {
   const [, navigate] = useLocation()
   function chooseHall() {

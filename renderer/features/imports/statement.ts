@@ -10,7 +10,7 @@ import { exportText } from '../../ui/text/later'
 
 const text = exportText.agencyStatement
 
-/** Saves a statement of what an agency owes, order by order, so that the manager can compare it with the agency's own. */
+/** Saves a statement of what an agency owes, order by order, so that the manager can compare it with the agency's own figures. */
 export async function saveStatement(agency: string, { performances, timeZone }: VenueTerms): Promise<void> {
   const { rows } = await terminal.imports.statement({ agency })
   const inTurn = rows.toSorted((one, other) => one.number.localeCompare(other.number))

@@ -32,7 +32,7 @@ function earlier(): z.infer<typeof remembered> {
   }
 }
 
-/** This computer remembers the manager's column mapping and answers for the next file with the same headings. */
+/** Remembers the manager's column mapping and answers on this computer, for the next file with the same headings. */
 export function useChoices(table: ImportTable, { performances }: VenueTerms) {
   const headings = table.headings.join('\n')
   const [seems] = useState(() => kindOf(table))
@@ -67,7 +67,7 @@ export function useChoices(table: ImportTable, { performances }: VenueTerms) {
     setField: (column: number, field: ColumnMapping[number]) =>
       setColumns(columns && { ...columns, match: columns.match.with(column, field) }),
     answer: (key: string, answer: string) => setAnswers({ ...answers, [key]: answer }),
-    /** @param comesAgain some rows were left out, so the next file may be a corrected copy of this one */
+    /** @param comesAgain whether some rows were left out, in which case the next file may be a corrected copy of this one */
     remember(comesAgain: boolean) {
       const lasting = {
         ...Object.fromEntries(Object.entries(answers).filter(([key]) => !ofOneFile.test(key))),

@@ -14,7 +14,7 @@ interface ListImportRun {
   state: ActionState
 }
 
-/** Runs a preview whenever the entries change, and imports them on request. Leaving the page cancels either. */
+/** Runs a preview whenever the entries change, and imports them on request. Leaving the page cancels the preview or import. */
 export function useRun(found: ImportEntries | undefined, fileName: string) {
   const [run, setRun] = useState<ListImportRun>()
   const current = useRef<object>(undefined)

@@ -50,7 +50,7 @@ function inkOf({ surface, block, sold, danger, accent }: Palette, look: MoveSeat
   }[look]
 }
 
-/** Draws the seats being vacated and their replacements. The current party's proposals show their shortcut keys. */
+/** Draws the seats being vacated and their replacements. The current party's proposals are labelled with their shortcut keys. */
 export function moveDrawing(
   both: BothPlans,
   parties: readonly MoveParty[],
@@ -65,7 +65,7 @@ export function moveDrawing(
   for (const { proposals, chosen } of parties) show(proposals[chosen]?.seats, 'given')
   show(current?.seats, 'old')
   const offers = [...(current?.proposals.entries() ?? [])]
-  // A seat that the party keeps appears in several proposals, so show the selected one.
+  // A seat that the party keeps appears in several proposals, so draw it as part of the selected proposal.
   for (const [n, { seats }] of offers.sort(
     ([a], [b]) => Number(a === current?.chosen) - Number(b === current?.chosen),
   )) {

@@ -7,7 +7,7 @@ const placesOf = (eventId: string, tickets: MovedCustomers['tickets']) =>
 
 export const owedOf = ({ tickets }: MovedCustomers) => tickets.filter(({ isOwed }) => isOwed)
 
-/** Reissues the tickets that these customers already have, order by order. The new ones are printed if the till has a printer. */
+/** Reissues the tickets that these customers already have, order by order. Prints the new tickets if the till has a printer. */
 export async function reissue(eventId: string, guests: readonly MovedCustomers[]): Promise<void> {
   for (const one of guests) {
     const places = placesOf(eventId, owedOf(one))

@@ -26,13 +26,13 @@ interface PerformancePageProps {
   stays?: boolean
 }
 
-/** Shows the proposals for moving a performance to a plan or, if it is already on that plan, the customers who were reseated. */
+/** Shows the proposals for moving a performance to a plan. If it is already on that plan, shows the customers who were reseated. */
 export function PerformancePage({ eventId, asked, stays }: PerformancePageProps) {
   const halls = useHalls()
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const { answer: performance, state, run: reread } = useRead(() => terminal.moves.guests({ eventId }))
-  /** The zones without a ticket on the plan that the performance was last moved to. */
+  /** The zones that have no ticket, in the plan that the performance was last moved to. */
   const [sent, setSent] = useState<{ to: MoveTargetOption['plan']; unsold: readonly string[] }>()
   useEffect(() => {
     const timer = performance?.isMoving ? setTimeout(reread, againMs) : undefined

@@ -46,7 +46,7 @@ function Run({ halls, target }: { halls: HallList; target: MoveTargetOption }) {
   const toggle = (eventIds: readonly string[]) =>
     setToggled(new Set([...toggled, ...eventIds].filter(id => toggled.has(id) !== eventIds.includes(id))))
   const unsold = [...new Set(ticked.flatMap(({ effects }) => effects.unsold))]
-  // List only the first date of each run, since its new ticket can be copied to the others.
+  // List only the first date of each run, since its new ticket can be copied to the other dates.
   const unpriced = moved
     .filter(({ effects }) => effects.unsold.length > 0)
     .filter((one, n, all) => all.findIndex(({ name }) => name === one.name) === n)

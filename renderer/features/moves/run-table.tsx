@@ -19,7 +19,7 @@ interface RunTableProps {
   target: MoveTargetOption
   candidates: readonly MoveCandidate[]
   ticked: readonly MoveCandidate[]
-  /** The error for each performance that could not be moved, by id. */
+  /** The error for each performance that could not be moved, keyed by id. */
   failures: ReadonlyMap<string, unknown>
   onToggle(eventIds: readonly string[]): void
 }

@@ -16,8 +16,8 @@ function notePress(event: KeyboardEvent | PointerEvent): void {
   enterAt = isEnter ? event.timeStamp : Number.NEGATIVE_INFINITY
 }
 
-// Listen globally rather than in a hook, because the first press may happen on the previous page, on the link to the
-// move.
+// Listen globally rather than in a hook, because the first press may be the one that follows the link from the previous
+// page.
 window.addEventListener('keydown', notePress, { capture: true })
 window.addEventListener('pointerdown', notePress, { capture: true })
 

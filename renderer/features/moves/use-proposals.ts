@@ -23,8 +23,8 @@ export function useProposals(
 ) {
   const [read] = useState(() => (choices: MoveChoices) => terminal.moves.preview({ eventId, plan, choices }))
   const { answer: preview, state, run: ask } = useLatest(read)
-  // A choice is shown optimistically. The till's response replaces it, with new proposals for any party whose seats it
-  // took.
+  // A choice is shown optimistically until the till responds. The response includes new proposals for any party that lost
+  // seats to this choice.
   const [picked, setPicked] = useState<{ of: typeof preview; parties: MoveParty[] }>()
   const parties = (picked?.of === preview ? picked?.parties : preview?.parties) ?? []
   const [ids] = useState(createTryIds)

@@ -21,7 +21,8 @@ export function useRun({ plan }: MoveTargetOption) {
     for (const performance of performances) {
       const { eventId } = performance
       try {
-        // A retry can safely use a new id, because a performance that is already on the plan is refused.
+        // A retry can safely use a new id, because the terminal refuses to move a performance that is already on the
+        // plan.
         await terminal.moves.move({ operationId: newId(), eventId, plan, choices: [] })
         setMoved(before => [...before, performance])
       } catch (failure) {

@@ -9,7 +9,7 @@ const told = (notificationId: string, title: string, text: string) => ({
   isRead: false,
 })
 
-/** The terminal generates the notification text, so these are the same in every gallery language. */
+/** The terminal generates the text of notifications, so these examples are the same in every gallery language. */
 const notifications = [
   told('paper', 'T02 hat kein Papier mehr', 'Der Drucker der Kasse T02 hat kein Papier mehr.'),
   told('offline', 'T03 ist nicht erreichbar', 'Kasse T03 ist seit 18:42 nicht erreichbar.'),

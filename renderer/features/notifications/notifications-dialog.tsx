@@ -14,7 +14,7 @@ import { appText, commonText } from '../../ui/text'
 import { notificationsText as text } from '../../ui/text/later'
 import { AddressForm } from './address-form'
 
-/** Lists the user's notifications, beside the basket. Closing it marks them as read. */
+/** Lists the user's notifications beside the basket. Closing the dialog marks them as read. */
 export function NotificationsDialog() {
   const notifications = useInbox(state => state.notifications)
   const timeZone = useTimeZone()

@@ -28,7 +28,7 @@ function longOver({ answers }: Recording) {
     .map(({ eventId, eventName: name, eventStart: start }) => ({ eventId, name, start }))
 }
 
-/** Only the first ticket's performance is over. If all were, the order would offer no swap. */
+/** Only the first ticket's performance is over. If all the performances were over, the order would offer no swap. */
 function partlyOver(recording: Recording) {
   const { order } = recording.answers['orders.view'].value
   const later = order.lines.slice(1).map(line => ({ ...line, eventId: 'later' }))

@@ -17,8 +17,8 @@ export const withSeat = ({ number }: ManualTicketDraft, seat: string): ManualTic
 })
 
 /**
- * Narrows the offers to the areas containing the typed place, the prices in the selected (or only) area, and the typed,
- * selected or first price.
+ * Narrows down the offers. Returns the areas that contain the typed place, the prices in the selected (or only) area, and
+ * the typed, selected or first price.
  */
 export function narrowed(
   offers: readonly ManualTicketOffer[],
@@ -27,7 +27,7 @@ export function narrowed(
 ) {
   const areas = new Map(offers.map(offer => [offer.choice.areaId, offer.areaName]))
   const fitting = [...areas].filter(([, name]) => seeker(typedArea)(searchText(named(name))))
-  // The section with exactly the typed name, or otherwise the only one containing the typed words.
+  // Use the section whose name matches exactly or, failing that, the only section whose name contains the typed words.
   const typed = fitting.find(([, name]) => fitting.length === 1 || folded(named(name)) === folded(typedArea))
   const areaId = typedArea ? typed?.[0] : area
   const prices = offers.filter(offer => (areas.size === 1 && !typedArea) || offer.choice.areaId === areaId)

@@ -101,7 +101,7 @@ export function ManualTicketForm({
           text.askOtherWindow(manualTicket, other),
           () => trusted.add(other) && run(method, paidMinor),
         )
-      // The void refunded no money, so the drawer still holds the original amount.
+      // No money was refunded when the ticket was voided, so the drawer still holds the original amount.
       const voided = entered.find(ticket => ticket.blank === manualTicket && ticket.state === 'void')
       const sum = formatMoney(offer.totalMinor, currency)
       if (voided && paidMinor === undefined && voided.totalMinor !== offer.totalMinor && !isSumMeant)
@@ -133,7 +133,7 @@ export function ManualTicketForm({
     F9: (): void => book('card'),
   })
 
-  /** Native type-ahead would match a price only from its currency symbol, and a section only from its first word. */
+  /** The browser's type-ahead only matches from the start: a price's currency symbol or a section's first word. */
   function typeInto(field: 'typedArea' | 'typedPrice', event: KeyboardEvent) {
     if (event.key === 'Tab') isBegun.current = false
     const isErasing = event.key === 'Backspace'

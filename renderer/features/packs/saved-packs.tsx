@@ -13,7 +13,7 @@ const ask = () => terminal.standstill.packs()
 export const openPack = (eventId: string): Promise<void> =>
   terminal.standstill.pack({ eventId }).then(showDocument)
 
-/** A banner line that points to this till's offline packs, if it has any. */
+/** A line in the banner that points the user to this till's offline packs, if there are any. */
 export function PackHint() {
   const packs = useAnswer(ask).answer?.packs ?? []
   return packs.length > 0 && <p className="text-ink text-label">{text.meanwhile}</p>

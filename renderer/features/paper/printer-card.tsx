@@ -30,7 +30,7 @@ function switchesOf(draft: PrinterDraft) {
     : (['printsTickets', 'printsReceipt'] as const)
 }
 
-/** Which printer has a problem, and how to fix it. A problem with no queue name refers to the roll printer. */
+/** Says which printer has a problem and how to fix it. A problem with no queue name refers to the roll printer. */
 function troubleOf(now: PrinterView) {
   const { state, name, system, settings } = now
   const port = name ? undefined : portOf(now)

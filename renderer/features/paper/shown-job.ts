@@ -9,11 +9,14 @@ export const mayPrint = ({ state }: PrintJobStatus): boolean => state === 'unsur
 
 const isFailedSale = ({ state, drawerPaper }: PrintJobStatus) => state === 'failed' && !drawerPaper
 
-/** The jobs that one press retries. Failed sales are retried together; an uncertain job or a drawer document is retried alone. */
+/**
+ * The jobs that one key press retries. Failed print jobs for sales are retried together. A job with an uncertain outcome,
+ * or a drawer document, is retried on its own.
+ */
 export const printedTogether = (job: PrintJobStatus, jobs: readonly PrintJobStatus[]): PrintJobStatus[] =>
   isFailedSale(job) ? jobs.filter(isFailedSale) : mayPrint(job) ? [job] : []
 
-/** The job shown at the counter: the newest that needs attention, or otherwise the last sale's. */
+/** The job to show at the counter: the newest job that needs attention or, if there is none, the job for the last sale. */
 export function shownJob(
   jobs: readonly PrintJobStatus[],
   lastOrderId: string | undefined,

@@ -29,7 +29,10 @@ export const nameOf = ({ name, number }: Collection): string => (name ? surnameF
 export const goodsOf = ({ goods = [] }: Collection): string =>
   goods.map(item => `${item.count} × ${goodsName(item)}`).join(', ')
 
-/** The ids of unanswered hand-outs, by order. A retry reuses the id, so that it does not report the tickets as collected. */
+/**
+ * The ids of hand-out requests that got no response, keyed by order. A retry reuses the id, so that the tickets are not
+ * reported as already collected.
+ */
 const unanswered = new Map<string, string>()
 
 /** @param others the number of other orders awaiting collection under the same name */
@@ -106,7 +109,7 @@ export async function release(row: Collection): Promise<CollectionNotice> {
 
 export type CollectionAction = () => Promise<CollectionNotice | undefined>
 
-/** The longest that key presses wait for the list to reflect an action, which may not change it at all. */
+/** The maximum time that key presses wait for the list to update after an action. Some actions do not change the list. */
 const showsWithinMs = 1000
 
 /**

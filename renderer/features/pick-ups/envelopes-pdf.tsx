@@ -12,7 +12,7 @@ import { useAction } from '../../ui/use-action'
 
 const text = laterText.pickUpsText
 
-/** The contents of each event's last PDF. Stored globally, because the cashier may use another screen while it prints. */
+/** The contents of each event's last PDF. Stored globally, because the cashier can switch screens during printing. */
 const useOpened = create<Record<string, EnvelopesInPdf>>(() => ({}))
 
 /** The PDF button, and the prompt asking whether it was printed. Both can be slow, so they do not block key presses. */

@@ -26,8 +26,8 @@ interface OtherOrdersProps {
 }
 
 /**
- * For a customer who is not on the list, shows similar-sounding names and any of their orders that were released,
- * refunded or are for another performance.
+ * Helps to find a customer who is not on the list. Shows similar-sounding names, and the customer's orders that were
+ * released, were refunded or are for another performance.
  */
 export function OtherOrders({ eventId, typed, alike, onName }: OtherOrdersProps) {
   const timeZone = useTimeZone()

@@ -83,10 +83,10 @@ function namesLike(all: readonly Collection[], typed: string): string[] {
 function List({ event, list }: { event: EventSummary; list: CollectionList }) {
   const [, navigate] = useLocation()
   const [typed, setTyped] = useState('')
-  // The id of an order, or the username on a waiting-list entry that may become one. Tracking by id stops a key press
-  // from hitting another customer when the list changes.
+  // The id of the selected order, or the username on a waiting-list entry that could become an order. Tracking by id
+  // prevents a key press from acting on the wrong customer when the list changes.
   const [chosenId, setChosenId] = useState<string>()
-  // An extra Enter must not report that the tickets were collected by someone else.
+  // Pressing Enter a second time must not report that someone else collected the tickets.
   const [handedOut, setHandedOut] = useState<string>()
   const acts = useActs(list)
   const pdf = useEnvelopesPdf(event.eventId)
@@ -130,7 +130,7 @@ function List({ event, list }: { event: EventSummary; list: CollectionList }) {
     }
   }
   const isAsking = useIsAnswerKey('Alt+Y')
-  // Do the same after a confirmation prompt, so that the next customer's name replaces this one.
+  // Also select the text after a confirmation prompt, so that the next customer's name replaces it.
   useEffect(() => void (isAsking && field.current?.select()), [isAsking])
   const root = useOwnKeys<HTMLDivElement>({
     Enter: serve,

@@ -6,7 +6,7 @@ import { useNow } from '../../ui/use-now'
 import { usePickUps } from './use-list'
 
 const text = laterText.pickUpsText.summary
-/** The envelopes should be ready this long before the start. */
+/** The envelopes should be ready this long before the performance starts. */
 const readyMs = 2 * 3_600_000
 
 export function PickUpsSummary({ event }: { event: EventSummary }) {

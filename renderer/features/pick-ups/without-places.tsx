@@ -11,7 +11,10 @@ import { type CollectionAction, markHere } from './acts'
 
 const text = laterText.waitingText
 
-/** Matching waiting-list customers who have nothing to collect, because they are still waiting or their offer has expired. */
+/**
+ * Lists the waiting-list customers who match the search but have nothing to collect, because they are still waiting or
+ * their offer has expired.
+ */
 export function WithoutPlaces({
   eventId,
   typed,

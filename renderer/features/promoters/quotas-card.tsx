@@ -19,7 +19,7 @@ import { unsavedDrafts } from '../../ui/use-unsaved'
 const text = promotersText.quotas
 const { headings } = booksText
 
-/** The number of places that a promoter's users may sell for each of its upcoming events. */
+/** The number of places that a promoter's users are allowed to sell for each of the promoter's upcoming events. */
 export function QuotasCard({ presenter }: { presenter: string }) {
   const { state, answer, run: read } = useRead(() => terminal.promoters.quotas({ presenter }))
   const timeZone = useTimeZone()

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { classes } from '../../ui/classes'
 
-/** A page's figures. While they are stale after a filter change, they are dimmed and not clickable. */
+/** Wraps a page's figures. After a filter change, the stale figures are dimmed and cannot be clicked. */
 export function Answer({ isOld, children }: { isOld: boolean; children: ReactNode }) {
   return (
     <div

@@ -9,7 +9,7 @@ import { reportsText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 
 const text = reportsText.copy
-/** The total counts only orders, so the bar leaves room for the other records. */
+/** The total includes only orders, so the progress bar leaves room for the other records. */
 const ordersShare = 0.8
 
 /** Explains why reports are unavailable: the reporting copy is still being built, or has failed. */

@@ -13,7 +13,10 @@ const all = topics.flatMap(topic =>
   }),
 )
 
-/** The views whose name, page or question matches, with name matches first. A topic's full name matches its first view. */
+/**
+ * Finds the views whose name, page or question matches, listing name matches first. A topic's full name matches the
+ * topic's first view.
+ */
 export function findReports(typed: string): SearchResult[] {
   if (typed.trim() === '') return []
   const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))

@@ -39,13 +39,13 @@ function withoutSales({ answers, day }: Recording) {
   Object.assign(answers, { ...day, ...answers, 'drawers.days': { closings: [], movements: [] } })
 }
 
-/** The recording has only one period, so mirror its days to create the previous one. */
+/** The recording has only one period, so mirror its days to create a previous period. */
 function withDaysBefore({ reports }: Recording) {
   const rows = reports.find(({ name }) => name === 'by-day')?.rows ?? []
   rows.push(...rows.map(([, ...sums], n) => [plusDays(String(rows[0]?.[0]), -1 - n), ...sums]))
 }
 
-/** One report for each chart type, plus those with text in their rows. */
+/** One report for each chart type, plus the reports that have text in their rows. */
 const reports = {
   'by-event': '',
   'by-ticket-type': '?rows=dates',

@@ -5,12 +5,12 @@ import type { ReportSelection } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 import type { ReportRow } from './rules/table'
 
-/** How a report is drawn: `by` names the category columns, `value` the column that is plotted. */
+/** Defines how a report is charted. `by` names the category columns, and `value` names the column to plot. */
 export interface ChartPlan {
   as: 'bars' | 'columns' | 'line' | 'heat'
   by: readonly string[]
   value: string
-  /** The column with the total that the value is a part of. Bars are drawn over that total, the longest first. */
+  /** The column that holds the total of which the value is a part. Bars are drawn on top of the total, longest first. */
   of?: string
   /** Sorts the bars longest first, regardless of the table's order. */
   isRanked?: true
@@ -20,7 +20,7 @@ export interface ChartPlan {
 export interface ReportPageSpec {
   /** The report to show, if different from the one in the URL. */
   shows?: ReportName
-  /** The report that totals the dates by production. The page opens with that report. */
+  /** The report that groups the dates by production. The page shows it first. */
   byProduction?: ReportName
   chart?: ChartPlan
   /** The figures are not based on orders, so the chart uses the same links as the rows. */
@@ -35,13 +35,13 @@ export interface ReportPageSpec {
   needsEvent?: true
   /** Shows a seat map above the table, coloured by when each seat was sold. */
   showsVenue?: true
-  /** Lists only the latest rows, and totals the earlier ones in a final unnamed row. */
+  /** Lists only the latest rows. The earlier rows are summed in a final, unnamed row. */
   isCut?: true
   /** The report can be filtered by ticket type. */
   choosesTicket?: true
-  /** Compares the event with the last similar one, or with one that the user chooses. */
+  /** Compares the event with the most recent similar event, or with an event that the user chooses. */
   comparesEvents?: true
-  /** A row's link: to another report, filtered by the row's columns, or to the order that a column names. */
+  /** Where a row links to: either another report, filtered by the row's values, or the order named in a column. */
   leadsTo?:
     | { report: ReportName; by: Partial<Record<keyof ReportSelection | 'day', string>> }
     | { order: string }
@@ -50,7 +50,7 @@ export interface ReportPageSpec {
 
 const planned = <Name extends ReportName>(pages: Record<Name, ReportPageSpec>) => pages
 
-/** The reports shown as a chart above a table. views.ts defines where each appears. */
+/** The reports that are shown as a chart above a table. views.ts defines where each one appears. */
 export const reportPages = planned({
   load: {
     period: 'today',

@@ -75,7 +75,7 @@ export function ReportPage({ view, opening }: { view: PlainReport; opening?: Rep
   )
 
   const when = isOfNow ? reportsText.filter.asItStands : periodText(period, today)
-  // Spells the filter out, since a printout or a file does not show the filter bar.
+  // Describe the filter in words, because printouts and files do not include the filter bar.
   const ticket = page.choosesTicket && asked.ticket
   const subject = [label, asked.eventType, ticket, ...narrowedTo(asked), when].filter(Boolean).join(' · ')
   const { question, about } = booksText.reports[name]

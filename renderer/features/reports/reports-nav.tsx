@@ -11,7 +11,7 @@ import { type ReportTopic, type ReportViewSpec, topics } from './views'
 
 type HrefOf = (view: ReportViewSpec) => string
 
-/** The filter carries over from one view to the next, even through a view that opens without it. */
+/** The filter carries over from one view to the next, even by way of a view that opens unfiltered. */
 export function useHrefOf(here: ReportViewSpec | undefined): HrefOf {
   const [asked] = useAsked()
   const [before, setBefore] = useState(asked)

@@ -19,9 +19,9 @@ const read = async (questions: string) => ({
 
 /**
  * Reads reports at a single revision, and reloads them after a sale while the page is visible.
- * @returns one page per query. The previous pages are kept until the new ones arrive; `isOld` is then true if they belong
- * to other queries, which are given in `answered`. `isWaiting` is true while the first response to the current queries is
- * pending.
+ * @returns one page per query. The previous pages are kept until the new ones arrive. If they belong to earlier queries,
+ * `isOld` is true and `answered` holds those queries. `isWaiting` is true until the first response to the current queries
+ * arrives.
  */
 export function useReports(questions: readonly ReportQuestion[]) {
   const { state, answer, run } = useLatest(read)

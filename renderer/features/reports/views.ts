@@ -17,9 +17,9 @@ export type ReportViewSpec = {
   name: string
   /** Extra search keywords for the command palette. */
   words?: string
-  /** Does not inherit filters from other views, since they could silently narrow a mailing or affect a payout. */
+  /** The view does not inherit filters from other views, because they could silently narrow a mailing or affect a payout. */
   opensUnfiltered?: true
-  /** Shows only the date and currency filters, so it passes no other filters on to the next view. */
+  /** The view has only the date and currency filters, so it passes no other filters on to the next view. */
   isOfWholeVenue?: true
 } & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
 

@@ -56,7 +56,7 @@ import {
 import { goesOnWithParts } from './tender/acts'
 import { typedNext, typedTender } from './tender/cash'
 
-/* The cashier's actions, by key or pointer. Each reads the current stores, so quick keys never act on stale state. */
+/* The cashier's keyboard and pointer actions. Each reads the stores directly, so fast typing never acts on stale state. */
 
 export const canChange = () => sellingNow().is === 'possible' && useTill.getState().sale.step === 'open'
 
@@ -82,7 +82,7 @@ export function pressPrice(index: number, away: boolean): void {
 function addAsTyped(request: Omit<Adding, 'count'> & { priceName: string }) {
   const { typed } = useDesk.getState()
   const { notice } = useNotice.getState()
-  // The cashier must first answer the pending quantity prompt, or those tickets would be lost.
+  // The cashier must answer the pending quantity prompt first, or the tickets that it asks about would be lost.
   if (notice?.isCount) return
   const { totalMinor, currency } = currentBill()
   const meant = typedCount(typed, { totalMinor, currency })
@@ -95,7 +95,7 @@ function addAsTyped(request: Omit<Adding, 'count'> & { priceName: string }) {
   notify(countNotice(meant, typed, request, currentChoice()?.inventory.event.currency))
 }
 
-/** Adds the tickets that `count` presses of the price's key would add. */
+/** Adds tickets as if the price key had been pressed `count` times. */
 export function add({ ticketType, priceType, count: presses, accessible }: Adding): void {
   useDesk.setState({ ticketType })
   const choice = currentChoice()
@@ -119,7 +119,10 @@ export function retypeLine(place: PlaceId, priceType: string): void {
   void places.retype(retypedWith(held, line, price), line.ticketType, priceType)
 }
 
-/** Moves the basket selection, which the next price key applies to, down by `by` seats. Moving past either end clears it. */
+/**
+ * Moves the basket selection down by `by` seats. Moving past either end clears the selection. The next price key applies
+ * to the selected seat.
+ */
 export function moveLine(by: 1 | -1): void {
   const seats = choosableLines(currentBasket()?.lines ?? [])
   const { line } = useDesk.getState()
@@ -135,7 +138,10 @@ export function dropLine(): void {
   if (line && canChange()) void places.drop([line])
 }
 
-/** Holds the typed number of best available seats in the chosen zone. With no digits typed, finds other seats for the party. */
+/**
+ * Holds as many best-available seats in the chosen zone as the cashier typed. If no number was typed, finds other seats
+ * for the party.
+ */
 export function bestSeats(accessible: 0 | 1): void {
   const choice = currentChoice()
   const { chosen } = choice ?? {}
@@ -154,7 +160,7 @@ export function bestSeats(accessible: 0 | 1): void {
   }
 }
 
-/** Holds one of the best seats for each ticket still to be exchanged, with the old ticket's price type. */
+/** Holds a best-available seat for each ticket that has yet to be exchanged, using the old ticket's price type. */
 function bestInstead(choice: EventSelection, otherwise: string) {
   const [wanted = otherwise, ...others] = stillWantedNow()
   for (const priceType of [wanted, ...others]) addSeats(choice, priceType, 1)
@@ -242,7 +248,10 @@ export function erase(): void {
   useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
 }
 
-/** Handles Enter: confirms that money was returned, accepts the notice's offer, or sells the basket for the typed cash. */
+/**
+ * Handles Enter: confirms that money was returned, accepts the notice's offer, or completes the sale with the cash amount
+ * typed.
+ */
 export function confirm(): void {
   answersQuestion()
   const { typed } = useDesk.getState()
@@ -304,7 +313,7 @@ export function remedy(offered: Remedy): void {
   notify(undefined)
   switch (offered.does) {
     case 'add':
-      // Digits typed since the prompt appeared take precedence.
+      // Any digits that were typed after the prompt appeared take precedence.
       useDesk.setState(now => ({ typed: now.typed || (offered.typed ?? '') }))
       add(offered)
       break
@@ -373,8 +382,8 @@ function takeElsewhere(request: Elsewhere) {
 const cashField = '[inputmode="decimal"]'
 
 /**
- * Escape clears one thing at a time, in this order: a field's focus, typed digits, the notice, the exchange or the
- * basket. After a card payment for a collection, it returns to the list.
+ * Escape clears one thing at a time, in this order: the focus in a field, the typed digits, the notice, and then the
+ * exchange or the basket. After a card payment for a collection, Escape returns to the collections list.
  */
 export function back(): void {
   const { typed, line } = useDesk.getState()

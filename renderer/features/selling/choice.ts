@@ -13,14 +13,14 @@ import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
 /**
- * The displayed event's offers, and the one that the price keys sell. Actions get the full inventory. Components that
- * render tickets and keys get it without its places, which change many times a second.
+ * The displayed event's offers, including the offer that the price keys sell. Actions receive the full inventory.
+ * Components that render tickets and keys receive the inventory without its places, which change many times a second.
  */
 export interface EventSelection<H extends InventoryFacts = PlannedInventory> {
   inventory: H
   offers: readonly TicketOffer[]
   chosen: TicketOffer | undefined
-  /** The price types for F1 to F8, then those shown in a list. */
+  /** The price types for F1 to F8, followed by the remaining price types, which are shown in a list. */
   keys: readonly PriceKey[]
 }
 

@@ -67,7 +67,10 @@ export function CounterScreen() {
   )
 }
 
-/** Keeps a clicked button from taking the focus, or the next Enter would press it instead of selling. Tab works as usual. */
+/**
+ * Stops a clicked button from taking the focus. Otherwise the next Enter would press the button instead of completing the
+ * sale. Tab works as usual.
+ */
 function leaveFocus(event: MouseEvent) {
   if (!(event.target instanceof Element) || !event.target.closest('button, [role="listbox"]')) return
   event.preventDefault()

@@ -17,11 +17,14 @@ export interface SeatGroup {
   accessible: number
   /** Seats that this party was offered earlier and turned down. */
   passed: readonly (readonly PlaceId[])[]
-  /** The seats' arrangement when they were held, and why they were chosen. */
+  /** How the seats were arranged when they were held, and why they were chosen. */
   seating: SeatingExplanation
 }
 
-/** Price key presses not yet sent to the terminal. Presses during a hold are sent together after it. */
+/**
+ * Price key presses that have not been sent to the terminal yet. Presses made while a hold request is in flight are sent
+ * together when it finishes.
+ */
 export interface Gathering {
   eventId: string
   ticketType: string
@@ -41,11 +44,11 @@ export interface DeskState {
   gathering: Gathering | undefined
   /** Batches of key presses that are queued or in flight. Each is kept until the basket reflects its response. */
   asking: readonly Gathering[]
-  /** The seat in the basket whose price type the next price key changes. */
+  /** The seat selected in the basket. The next price key changes its price type. */
   line: PlaceId | undefined
   /** Whether the list of price types without a dedicated key is open. */
   isMorePrices: boolean
-  /** Whether the seat map has keyboard focus, so that Enter selects seats instead of selling. */
+  /** Whether the seat map has keyboard focus, in which case Enter selects a seat instead of completing the sale. */
   isWalking: boolean
 }
 
@@ -67,7 +70,7 @@ export const clearDigits = (): void => useDesk.setState({ typed: '' })
 /** Clears the choices made for the previous event. */
 export function clearChoice(): void {
   const { typed, asking, isWalking } = useDesk.getState()
-  // Tickets added to a reservation default to its zone.
+  // Tickets that are added to a reservation default to the reservation's zone.
   const { order, places } = exchangeInForce(useExchange.getState()) ?? {}
   const ticketType = places?.length === 0 ? order?.lines[0]?.ticketType : undefined
   useDesk.setState({ ...clearDesk, ticketType, typed, asking, isWalking })
@@ -87,7 +90,7 @@ export function followTill(onNextCustomer: () => void): () => void {
         useNotice.getState().notice?.what ?? '',
       )
       if (isWhyNot && isTillInUse(before) && !isTillInUse(now)) notify(undefined)
-      // After a declined card, the digits are the replacement cash. Clear them when the card is retried or the sale
+      // Digits typed after a declined card are the cash paid instead. Clear them when the card is retried or the sale
       // completes.
       if (isDeclined(before.sale) && !isDeclined(now.sale)) clearDigits()
       // Digits typed with an empty basket are a ticket count. If no price key used them, they must not be taken as cash
@@ -99,7 +102,7 @@ export function followTill(onNextCustomer: () => void): () => void {
     useExchange.subscribe((now, before) => {
       if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()
     }),
-    // A price key or digit starts the next sale, so it dismisses the prompt to undo the last one.
+    // A price key or a digit starts the next sale, so dismiss the prompt for undoing the last sale.
     useDesk.subscribe((now, before) => {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
       if (now.typed.length > before.typed.length) undoing.goOn()

@@ -21,7 +21,7 @@ const afterExchange = (end: object) => ({
   remembers: { 'ticketcd.exchange': JSON.stringify(end) },
 })
 
-/** An exchange of the recorded order's first ticket, which cost more than the basket. */
+/** An exchange in which the returned ticket (the recorded order's first) cost more than the tickets in the basket. */
 const givesBack: Omit<GalleryState, 'shows'> = {
   ...seated,
   remembers: {

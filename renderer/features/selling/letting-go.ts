@@ -6,7 +6,7 @@ import { useDesk } from './desk'
 
 let isLetGo: Promise<boolean> | undefined
 
-/** Empties the basket, and offers to hold all of it again: it may have been a slip of the finger. */
+/** Empties the basket and offers to hold its contents again, in case the cashier emptied it by accident. */
 export function letGo(): void {
   const lines = currentBasket()?.lines ?? []
   const { picks, goods, vouchers, buyer } = useTill.getState()
@@ -25,5 +25,8 @@ export function letGo(): void {
   })
 }
 
-/** While a basket is being released, resolves to whether the release succeeded. Later keys are for the next basket. */
+/**
+ * While a basket is being released, returns a promise of whether the release succeeded. Later key presses apply to the
+ * next basket.
+ */
 export const lettingGo = (): Promise<boolean> | undefined => isLetGo

@@ -39,7 +39,7 @@ const withFee = (selling: SellingSettings, draft: FeeDraft, currency: string): S
     : null,
 })
 
-/** Sets the fee on every ticket. */
+/** Sets the fee charged on every ticket. */
 export function FeeCard({ now, currency: ofVenue, onSaved }: SellingCardProps) {
   const currency = now.fee?.currency ?? ofVenue
   const { draft, seen, isDirty, set, forget } = useDraft('fee', feeOf(now))

@@ -8,7 +8,7 @@ import type { SellingCardProps } from './parts/use-settings'
 
 const text = settingsText.rounding
 
-/** Sets cash rounding for euros. Venues with another currency see this card only while rounding is on. */
+/** Sets cash rounding for euros. Venues that use another currency see this card only while rounding is on. */
 export function RoundingCard({ now, currency, onSaved }: SellingCardProps) {
   const { draft, seen, isDirty, set, forget } = useDraft('rounding', { roundsEuro: now.roundsEuro })
   const save = useAction(async () => {

@@ -14,7 +14,7 @@ import { RenameForm } from './rename-form'
 
 const revoke = async (id: string) => void (await terminal.invitations.revoke({ id }))
 
-/** Confirms revoking a till's access, below a warning about the consequences. */
+/** Warns about the consequences of revoking a till's access, and asks for confirmation. */
 function RevokeForm({ id, till, onEnd }: { id: string; till: string; onEnd(): void }) {
   const { state, busy, run } = useAction(revoke)
   return (

@@ -4,7 +4,7 @@ import { salesEndMs } from '#shared/events/event'
 type EventSchedule = Pick<EventSummary, 'start' | 'end' | 'salesUntil' | 'status' | 'postponedFrom'>
 type BusinessDayResolver = (at: number) => number
 
-/** The day an event opens under: today while a festival is running, otherwise its first day. */
+/** The day under which an event opens: today for a festival that is in progress, otherwise the event's first day. */
 export function shownDayOf(
   { start, end = start }: EventSchedule,
   today: number,
@@ -13,7 +13,7 @@ export function shownDayOf(
   return Math.max(dayOf(Date.parse(start)), Math.min(today, dayOf(Date.parse(end))))
 }
 
-/** Groups performances by business day, in date order. Today is included even if it has none. */
+/** Groups performances by business day, in date order. Today is included even if it has no performances. */
 export function byDay<Row extends EventSchedule>(
   events: readonly Row[],
   today: number,
@@ -28,7 +28,7 @@ export function byDay<Row extends EventSchedule>(
   return new Map([...days].sort(([one], [other]) => one - other))
 }
 
-/** After midnight, the previous evening still counts as today only if it has a performance. */
+/** After midnight, the previous evening counts as today only if there was a performance that evening. */
 export const todayOf = (
   events: readonly EventSchedule[],
   businessDay: number,
@@ -47,7 +47,7 @@ export const wasPostponedFrom = (
   dayOf(Date.parse(postponedFrom)) === day &&
   dayOf(Date.parse(start)) !== day
 
-/** The performance that staff are working on: the first still on sale, or else the day's last. */
+/** The performance that staff are working on: the first one that is still on sale or, failing that, the last of the day. */
 export function upcoming<Row extends EventSchedule>(events: readonly Row[], nowMs: number): Row | undefined {
   const ahead = events.filter(event => event.status === 'on-sale' && salesEndMs(event) > nowMs)
   return ahead.find(({ end }) => !end) ?? ahead[0] ?? events.at(-1)

@@ -23,7 +23,7 @@ export function PerformanceCard(props: {
   topics: readonly EveningTopic[]
   hasKeys: boolean
   onChoose(): void
-  /** Set on the performance's original day, when customers may still turn up for it. */
+  /** Set when the card is shown on a postponed performance's original day, because customers may still turn up then. */
   onNewDay: (() => void) | undefined
 }) {
   const { event, topics, hasKeys, onChoose, onNewDay } = props

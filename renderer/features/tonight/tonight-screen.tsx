@@ -10,7 +10,7 @@ import { DayOverview } from './day-overview'
 import { useLastShown } from './last-shown'
 import { TopicPage } from './topic-page'
 
-/** A day's performances, and the pages that capabilities have declared for each. */
+/** Shows a day's performances, and the pages that capabilities have declared for each performance. */
 export function TonightScreen() {
   const [, params] = useRoute<{ eventId: string; topic?: string }>('/tonight/:eventId/:topic?/*?')
   const event = useEvent(params ? decodedPart(params.eventId) : undefined)

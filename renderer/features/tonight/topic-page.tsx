@@ -19,7 +19,7 @@ import { usePageKeys } from '../../ui/use-page-keys'
 
 const text = laterText.tonightText
 
-/** One topic of a performance, below links to the other topics. */
+/** The page for one of a performance's topics, with links to the other topics at the top. */
 export function TopicPage(props: {
   event: EventSummary
   topic: EveningTopic

@@ -20,7 +20,7 @@ const followSheet = () =>
     sheet => useLesson.setState(({ lesson }) => ({ lesson: withSheet(lesson, sheet) })),
   )
 
-/** Keep clicks from taking the focus, so that the next key still goes to the sale. */
+/** Stop clicks from moving the focus, so that the next key press still goes to the sale. */
 const keepFocus = (event: MouseEvent) => event.preventDefault()
 
 /** The current exercise: the customer's request, the keys to use and the result of the last attempt. */

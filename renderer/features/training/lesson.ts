@@ -6,7 +6,7 @@ export interface Lesson {
   sheet: TrainingSheet
   /** The row that is shown. */
   at: number
-  /** The sheet's `tries` when that row was selected. Earlier attempts do not apply to it. */
+  /** The value of the sheet's `tries` when the current row was selected. Earlier attempts do not count for this row. */
   since: number
   /** The exercise completed by the latest attempt. */
   justDone?: Exercise | undefined

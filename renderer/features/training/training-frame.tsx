@@ -8,7 +8,7 @@ import { PlainPage } from '../../ui/plain-page'
 import { trainingText as text } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 
-/** In training mode, marks everything that the page shows or prints, and the window title. */
+/** In training mode, marks the window title and everything that the page shows or prints. */
 export function TrainingFrame({ children }: { children: ReactNode }) {
   const isOver = useTraining(state => state.isOver)
   const isSignedOut = useSession(state => state.status === 'signed-out')

@@ -5,7 +5,7 @@ import { PinForm } from './pin-form'
 
 const text = settingsText.pin
 
-/** The page where supervisors set the PIN for their approvals at other users' tills. */
+/** The page where supervisors set the PIN that they use to give approvals at other users' tills. */
 export function PinPage() {
   return (
     <Page title={text.title} intro={text.intro}>

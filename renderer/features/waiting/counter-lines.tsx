@@ -13,7 +13,7 @@ const text = laterText.waitingText
 const doorsMs = ({ foyer }: ListFigures) => Date.parse(foyer?.from ?? '')
 const bySoonestDoors = (one: ListFigures, other: ListFigures) => doorsMs(one) - doorsMs(other) || 0
 
-/** Seats can be returned for any date, so every counter shows which customers to call. */
+/** Seats can be returned for any date, so every counter shows which waiting-list customers to call. */
 export function CounterLines() {
   const { lists = [] } = useFigures()
   return (

@@ -8,7 +8,7 @@ import { laterText } from '../../ui/text/later'
 const text = laterText.waitingText.late
 const nearMs = foyerMinutes * 60_000
 
-/** Lists customers who confirmed they are coming, but whose seats are about to be released or just have been. */
+/** Lists the customers who confirmed that they are coming, but whose seats have just been released or soon will be. */
 export function LateGuests({ entries, now }: { entries: readonly WaitingListRow[]; now: number }) {
   const timeZone = useTimeZone()
   const said = entries.flatMap(({ name, standing: status, offer, lapse, isHere }) => {

@@ -9,7 +9,7 @@ import { statusInWords } from './waiting-list-entries'
 const text = laterText.waitingText
 const open = (eventId: string, signal: AbortSignal) => terminal.waiting.list({ eventId }, { signal })
 
-/** For pages that release seats: shows which waiting-list customers have an offer, and which need a call. */
+/** Shows which waiting-list customers have an offer and which need to be called. Used on pages that release seats. */
 export function OpenOffers({ eventId }: { eventId: string }) {
   const offered = useStates(open, eventId).value?.wishes.filter(({ offer }) => offer) ?? []
   if (offered.length === 0) return null

@@ -43,7 +43,7 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
   const isOver = event.status === 'cancelled' || salesEndMs(event) <= now
   const served = areDoorsOpen ? text.doorsOpen : text.doorsAhead(dayAndTime(doorsAt, now, timeZone))
   const [form, setForm] = useState<'wish' | WaitingListRow | 'bypass' | undefined>(askedForm('wish'))
-  // The selection never changes with the list, so that a new offer cannot redirect the next key to another customer.
+  // The selection stays put when the list changes, so that a new offer cannot make the next key act on another customer.
   const [username, choose] = useState(
     askedWaitingEntry() ??
       orderOrigin()?.chosen ??

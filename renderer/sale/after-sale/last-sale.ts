@@ -3,8 +3,8 @@ import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { changeMinorOf, type LastSale, lastSaleOf } from '../payment/sale'
 
 /**
- * Updates the last sale from the current state of its order, wherever it was changed. Returns undefined after a void,
- * release, refund or exchange, since the counter then has nothing to show or undo.
+ * Updates the last sale from the current state of its order, no matter where the order was changed. Returns undefined
+ * after a void, release, refund or exchange, because the counter then has nothing to show or undo.
  */
 export function lastSaleNow(last: LastSale, order: Order): LastSale | undefined {
   // A card payment is in progress; update when it has a result.

@@ -72,7 +72,7 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
     goOn() {
       if (till.getState().undo?.is === 'asking') till.setState({ undo: undefined })
     },
-    /** Closes the undo: the cashier keeps the sale, or has returned the money. */
+    /** Closes the undo prompt, either because the cashier is keeping the sale or because the money has been returned. */
     dismiss() {
       if (till.getState().undo?.is !== 'sending') till.setState({ undo: undefined })
     },

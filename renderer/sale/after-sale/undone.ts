@@ -4,8 +4,8 @@ import { currency } from '#shared/base/money'
 import { moneyBack } from '../payment/sale'
 
 /**
- * The undo of the last sale. The cashier confirms it once (`asking`). Its fixed id makes it idempotent. The refund stays
- * on the screen until the cashier has handed it over.
+ * The state of undoing the last sale. The cashier confirms the undo once (`asking`). A fixed id makes the undo
+ * idempotent. The refund stays on screen until the cashier has handed it over.
  */
 export const undone = z.object({
   orderId: id,

@@ -12,8 +12,8 @@ import { afterFeed } from './basket-feed'
 const lines = [heldSeat(9)]
 
 /**
- * A till with a basket. `answers` gives the result of each move in turn: a failure, or undefined for success. The feed
- * reports the basket as gone as soon as the first move is sent.
+ * A till with a basket. `answers` gives the result of each move in turn: a failure, or undefined for success. As soon as
+ * the first move is sent, the feed reports that the basket is gone.
  */
 function putAsideWith(...answers: (Error | undefined)[]) {
   const till = createTillStore(memoryStorage())

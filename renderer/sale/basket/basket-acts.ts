@@ -23,16 +23,19 @@ export interface BasketActsOptions {
 }
 
 /**
- * Extends, parks or recalls a basket. Each relocation generates the new basket's id up front, so retries are idempotent.
- * After a lost response, the till retries until the outcome is certain. Failures reject with a `CallFailure`, which the
- * caller reports.
+ * Extends, parks or recalls a basket. When a basket is moved, its new id is generated up front, so retries are
+ * idempotent. After a lost response, the till retries until the outcome is known. On failure, the actions reject with a
+ * `CallFailure`, which the caller reports.
  */
 export function createBasketActs(options: BasketActsOptions) {
   const { till, selling, baskets, basket, whenHeld, notify, outcomes } = options
   const alone = createAlone(till)
   const tries = createTryIds()
 
-  /** Moves this page's basket. If that fails and the basket is gone, shows a notice, since its panel is gone too. */
+  /**
+   * Moves this page's basket. If the move fails and the basket is gone, shows a notice, because the basket's panel is no
+   * longer there to show the error.
+   */
   const move = async <T>(ask: () => Promise<T>) => {
     const lines = basket()?.lines ?? []
     try {
@@ -96,7 +99,7 @@ export function createBasketActs(options: BasketActsOptions) {
         till.setState(nextCustomer)
         if (wasLost) notify({ tone: 'warn', ...tillText.isPutAside(customerName) })
       }),
-    /** Ends the basket with a step that turns its places into house seats. @returns the places that it held */
+    /** Ends the basket with a step that turns its places into house seats. @returns the places that the basket held */
     giveToHouse: (send: (ids: { basketId: string; operationId: string }) => Promise<unknown>) =>
       alone(async () => {
         const basketId = await held()
@@ -127,8 +130,9 @@ export function createBasketActs(options: BasketActsOptions) {
 }
 
 /**
- * Sends a relocation, and retries after a lost response. The terminal applies it once and returns the same result.
- * @throws a `CallFailure` if the relocation did not happen
+ * Sends a request to move a basket, and retries if the response is lost. The terminal applies the move only once and
+ * returns the same result each time.
+ * @throws a `CallFailure` if the basket was not moved
  */
 async function moved<T>(
   outcomes: Outcomes,

@@ -8,8 +8,8 @@ export interface BasketsSeen<B> {
 }
 
 /**
- * The till's changes after an update of the baskets. `ended` is the till's basket if it ended without a request from
- * this page: the hold expired, or the event was cancelled.
+ * The changes to make to the till's state after the feed updates the baskets. `ended` is set to the till's basket if it
+ * ended without a request from this page, because the hold expired or the event was cancelled.
  */
 export function afterFeed<B extends { lines: readonly TicketLine[] }>(
   till: TillState,
@@ -21,10 +21,10 @@ export function afterFeed<B extends { lines: readonly TicketLine[] }>(
   const asked = till.asked.length > 0 ? stillAsked(till.asked, basket?.lines ?? []) : till.asked
   const isBusy = till.underWay > 0 || ['paying', 'checking', 'exchanging'].includes(till.sale.step)
   if (!now.known || basketId === undefined || isBusy) return { till: { asked } }
-  // After a reload, clear the picks: they went into the basket with the first seat.
+  // After a reload, clear the picks, because they were added to the basket along with the first seat.
   if (basket) return { till: before.known ? { asked } : { asked, picks: [] } }
   const ended = before.byId.get(basketId)
   if (ended) return { till: { asked, basketId: undefined }, ended }
-  // A basket that is missing from the first snapshot after a reload ended while the page was away.
+  // If the basket is missing from the first snapshot after a reload, it ended while the page was reloading.
   return { till: before.known ? { asked } : { asked, basketId: undefined } }
 }

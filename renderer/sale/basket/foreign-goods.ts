@@ -2,7 +2,10 @@ import { basketText } from '../../ui/text'
 import type { Notice } from '../rules/notices'
 import type { TillStore } from '../till-store'
 
-/** Removes the goods once the basket has tickets in another currency, since the bill would show them in the wrong one. */
+/**
+ * Removes the goods once the basket has tickets in another currency, because the bill would show the goods in the wrong
+ * currency.
+ */
 export function dropForeignGoods(
   till: TillStore,
   heldCurrency: string | undefined,

@@ -9,7 +9,7 @@ export type WhenHeld = (basketId: string, act: () => void) => AwaitedPicture
 
 /**
  * Holds the picked places, for actions that need a basket.
- * @throws a `CallFailure`; the picks are kept, unless the basket may still open
+ * @throws a `CallFailure`. The picks are kept, unless there is still a chance that the basket will open.
  */
 export async function holdPicked(
   {
@@ -25,7 +25,7 @@ export async function holdPicked(
     await selling.hold({ ...ids, wanted })
   } catch (failure) {
     picture.stop()
-    // Discard the id of a basket that did not open, unless the basket may still open.
+    // If the basket did not open, discard its id, unless there is still a chance that it will open.
     till.setState(mayStillOpen(failure) ? { picks: [] } : { basketId: undefined })
     throw failure
   }

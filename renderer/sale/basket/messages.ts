@@ -34,7 +34,7 @@ export interface PlacesOptions {
   timeZone: () => string
   /** Whether so few places are left that the picks must be held immediately. */
   areFewLeft: (picks: readonly PickedTickets[]) => boolean
-  /** Finds alternatives when too few of the requested places are left. `own` lists those already in the basket. */
+  /** Finds alternatives when too few of the requested places are left. `own` lists the places already in the basket. */
   elsewhere: (wanted: readonly PlaceSelection[], own: readonly PlaceId[]) => Promise<Elsewhere[]>
 }
 
@@ -82,8 +82,8 @@ export function createMessages(options: PlacesOptions) {
   }
 
   /**
-   * Holds `wanted` together with all picked places, since a basket is held as a whole.
-   * @param instead places that the same step releases or holds again
+   * Holds `wanted` together with all the picked places, because a basket is held as a whole.
+   * @param instead places to release, or to hold again, in the same step
    */
   function hold(
     wanted: readonly PlaceSelection[],
@@ -114,13 +114,13 @@ export function createMessages(options: PlacesOptions) {
             ...(instead && { instead: instead.map(placeOf) }),
           })
           till.setState({ picks: [] })
-          // The notice also stops an Enter that was pressed before the cashier could see these seats.
+          // The notice also blocks any Enter that the cashier pressed before these seats were visible.
           const view = viewNotice(held.lines.filter(line => !staying.some(place => isSamePlace(place, line))))
           if (view) notify(view)
           await onHeld(held)
           for (const own of held.released ?? []) notify(releasedNotice(own, timeZone()))
         } catch (failure) {
-          // Discard the id of a basket that did not open, unless the basket may still open.
+          // If the basket did not open, discard its id, unless there is still a chance that it will open.
           if (mayStillOpen(failure)) till.setState({ picks: [] })
           else if (!basket()) till.setState({ basketId: undefined })
           throw failure

@@ -44,7 +44,7 @@ export function createPlaces(options: PlacesOptions) {
       return hold(wanted, [], undefined, tell, holdingTheFree(options, taken))
     },
 
-    /** Holds blocked places. `unblock` sends the step that moves them from house seats into the basket with the given ids. */
+    /** Holds blocked places. `unblock` receives the basket's ids and sends the step that moves the house seats into the basket. */
     holdBlocked(
       seats: readonly SeatChoice[],
       unblock: (ids: { basketId: string; orderId: string }) => Promise<Basket>,
@@ -93,7 +93,7 @@ export function createPlaces(options: PlacesOptions) {
       return hold(wantedOf([more]))
     },
 
-    /** Holds the picks once few places are left: other tills may have sold some since they were picked. */
+    /** Holds the picks once only a few places are left, because other tills may have sold places since they were picked. */
     holdLast() {
       const { picks, underWay } = till.getState()
       return isOpen() && underWay === 0 && picks.length > 0 && areFewLeft(picks) ? holdPicks() : settled()
@@ -140,7 +140,7 @@ export function createPlaces(options: PlacesOptions) {
       )
     },
 
-    /** Holds an ended basket's tickets again: the same seats, and the same number of general admission places. */
+    /** Holds the tickets of an ended basket again: the same seats, and the same number of general admission places. */
     holdAgain(again: readonly TicketLine[]) {
       return isOpen() ? hold(wantedAgain(again), again) : settled()
     },
@@ -163,7 +163,7 @@ function wantedAgain(again: readonly TicketLine[]): PlaceSelection[] {
   return [...seats, ...counts.values()]
 }
 
-/** Returns a hold function that retries without any seats lost to other tills, and adds those seats to `taken`. */
+/** Returns a hold function that retries without the seats that other tills took first, and adds those seats to `taken`. */
 function holdingTheFree({ till, selling }: PlacesOptions, taken: PlaceId[]): typeof selling.hold {
   return async input => {
     for (;;) {

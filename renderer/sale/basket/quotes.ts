@@ -58,7 +58,7 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
     renew,
     /**
      * Adds a voucher code to the basket.
-     * @throws a `CallFailure` if the code gives no discount; earlier codes stay
+     * @throws a `CallFailure` if the code gives no discount. Earlier codes are kept.
      */
     async add(basketId: string, code: string) {
       const { vouchers } = till.getState()

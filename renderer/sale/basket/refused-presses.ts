@@ -1,13 +1,14 @@
 import type { PlaceSelection } from '#shared/selling/contract'
 import { requestOf } from '../rules/requests'
 
-/** A key pressed within this time of a refusal is assumed to come before the cashier has read it. */
+/** If a key is pressed within this time after a refusal, assume that the cashier has not read the refusal yet. */
 const readsWithinMs = 1200
 
 /**
  * Accumulates consecutive price key presses that are refused because the zone is sold out, so that the till can offer
  * alternatives for the whole party.
- * @returns a function to call with each refused request, the basket tickets that it included, and its time
+ * @returns a function to call for each refused request, passing the request, the basket tickets that it included and the
+ * time
  */
 export function refusedPresses(now = () => performance.now()) {
   let last = { more: [] as Extract<PlaceSelection, { pick: 'any' }>[], atMs: 0 }

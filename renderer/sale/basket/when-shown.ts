@@ -5,7 +5,7 @@ import { type BasketsState, useBaskets } from '../../stores/baskets'
 
 type BasketsById = BasketsState['byId']
 
-/** An awaited update from the baskets' feed. */
+/** A pending wait for an update from the basket feed. */
 export interface AwaitedPicture {
   /** Resolves when the update arrives or times out. The timeout starts with the first call. */
   shown(): Promise<void>
@@ -17,8 +17,8 @@ export interface AwaitedPicture {
 const lateMs = 1_000
 
 /**
- * Calls `act` once: as soon as the feed's baskets satisfy `isShown`, or on timeout. The screen thus switches from the
- * page's own state to the feed's in one step, and never shows both or neither.
+ * Calls `act` once, as soon as the feed's baskets satisfy `isShown` or the wait times out. This lets the screen switch
+ * from the page's own state to the feed's state in one step, so that it never shows both or neither.
  */
 export function whenShown(isShown: (baskets: BasketsById) => boolean, act: () => void): AwaitedPicture {
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -51,7 +51,7 @@ export function whenShown(isShown: (baskets: BasketsById) => boolean, act: () =>
   }
 }
 
-/** Resolves when the screen shows the basket that the terminal returned, so the cashier sees what is being paid. */
+/** Resolves when the screen shows the basket that the terminal returned, so that the cashier sees what is being paid for. */
 export function basketShown({ basketId, lines }: Basket, then = () => {}): Promise<void> {
   return whenShown(baskets => {
     const now = baskets.get(basketId)?.lines

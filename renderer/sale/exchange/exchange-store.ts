@@ -11,7 +11,7 @@ import { recalled, type TillMemory } from '../till-store'
 /** Epoch milliseconds. */
 const epochMs = z.number()
 
-/** The payments or the refund method for an exchange's difference. Refunds default to the original payment method. */
+/** How an exchange's price difference is paid or refunded. Refunds default to the original payment method. */
 const settlement = z.object({ payments: z.array(tender), to: refundMethod.optional() })
 export type ExchangeSettlement = z.infer<typeof settlement>
 
@@ -34,7 +34,7 @@ const kept = z.object({
   number: z.string(),
   /** Generated when the exchange begins. Retries reuse it, unless a check confirmed that the exchange did not happen. */
   operationId: id,
-  /** The order's currency, which is needed after a reload before the order has loaded. */
+  /** The order's currency. After a reload, it is needed before the order itself has loaded. */
   currency: currency.optional(),
   /** The tickets being returned. */
   places: z.array(place),
@@ -62,7 +62,7 @@ const exchanged = z.object({
   differenceMinor: z.number(),
   changeMinor: amountMinor,
   back: z.array(z.object({ method: paymentMethod, amountMinor })),
-  /** The id of the step, for as long as its refund is outstanding. */
+  /** The id of the step, set only while its refund is outstanding. */
   dueIn: id.optional(),
   isPaidBack: z.boolean().optional(),
   /** For a reservation: its new total. */
@@ -73,8 +73,8 @@ const exchanged = z.object({
 export type Exchanged = z.infer<typeof exchanged>
 
 /**
- * An exchange that ended without completing. `settledThere`: its card payment was resolved on the order's page.
- * `overtaken`: a concurrent change to the order left nothing to exchange.
+ * An exchange that ended without completing. `settledThere` means that its card payment was resolved on the order's page.
+ * `overtaken` means that a concurrent change to the order left nothing to exchange.
  */
 const stopped = kept
   .pick({ orderId: true, number: true, inHand: true })
@@ -83,7 +83,7 @@ export type Stopped = z.infer<typeof stopped>
 
 export interface ExchangeState {
   exchange: ExchangeInProgress | undefined
-  /** The last exchange, until the next sale. */
+  /** The last completed exchange, kept until the next sale. */
   done: Exchanged | undefined
   /** Stays until it is dismissed, or until the next sale. */
   stopped: Stopped | undefined
@@ -96,7 +96,10 @@ const remembered = z.object({
 })
 const storageName = 'ticketcd.exchange'
 
-/** A till's exchange, which starts on an order's page, is completed at the counter and survives a reload. */
+/**
+ * Creates the store for a till's exchange. An exchange starts on an order's page, is completed at the counter and
+ * survives a reload.
+ */
 export function createExchangeStore(memory: TillMemory) {
   const { exchange, done, stopped } = recalled(memory, storageName, remembered) ?? {}
   const store = create<ExchangeState>(() => ({
@@ -113,17 +116,20 @@ export function createExchangeStore(memory: TillMemory) {
   return store
 }
 
-/** The exchange that the counter is working on; undefined while it waits for the previous customer. */
+/** The exchange that the counter is working on. Undefined while the exchange is waiting for the previous customer to finish. */
 export function exchangeInForce({ exchange }: ExchangeState): ExchangeInProgress | undefined {
   return exchange?.stands.is === 'waiting' ? undefined : exchange
 }
 
-/** Whether the exchange can be left or replaced: none of its payments is in progress. */
+/** Whether the exchange can be abandoned or replaced, which requires that none of its payments is in progress. */
 export function mayLeave({ stands: { is } }: ExchangeInProgress): boolean {
   return is === 'waiting' || is === 'choosing'
 }
 
-/** The state after an exchange that did not complete. If the cashier cancelled it, they are shown only any cash to return. */
+/**
+ * The state after an exchange that did not complete. If the cashier cancelled it, the screen shows only the cash to
+ * return, if any.
+ */
 export function stop(
   { orderId, number, inHand }: ExchangeInProgress,
   why: Stopped['why'],
@@ -143,7 +149,7 @@ export function givenLines({ order, places }: Pick<ExchangeInProgress, 'order' |
 export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeState> {
   const { exchange } = state
   if (exchange?.orderId !== order.orderId) return {}
-  // While the exchange is being sent or checked, it may have removed the tickets itself.
+  // While the exchange is being sent or checked, the tickets may have been removed by the exchange itself.
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
   const left = givenLines({ ...exchange, order })
   const isAsBefore = exchange.isReserved ? order.status === 'reserved' : hasValidTickets(order)

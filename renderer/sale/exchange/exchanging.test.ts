@@ -157,7 +157,7 @@ describe('an exchange', () => {
       what: 'The exchange did not go through.',
       next: expect.stringContaining('Return the €20.00 cash.'),
     })
-    // No delayed copy of the first step can take effect now, so the retry has a new id.
+    // A delayed copy of the first step can no longer take effect, so the retry has a new id.
     await not.settle(cash)
     expect(not.ids()[1]).not.toBe('step-1')
   })

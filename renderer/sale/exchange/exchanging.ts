@@ -26,7 +26,7 @@ import { type ExchangingOptions, exchangeMoves } from './moves'
 const cardMinorOf = ({ payments }: ExchangeSettlement) =>
   payments.reduce((sum, { method, amountMinor }) => (method === 'card' ? sum + amountMinor : sum), 0)
 
-/** A basket with less time left than this is extended before a card is charged. */
+/** If the basket's hold has less time left than this, it is extended before a card is charged. */
 const shortMs = 180_000
 
 /**
@@ -49,7 +49,7 @@ export function createExchanging(options: ExchangingOptions) {
     const exchange = current()
     if (!exchange) return
     const { orderId, operationId, places, isReserved } = exchange
-    // Stored before the first message is sent.
+    // Store the state before the first message is sent.
     stand({ is: 'sending', settlement, sentAt: now() })
     const { lines } = basket() ?? { lines: [] }
     const end = await outcomes.ofStep(exchange, async () => {
@@ -84,8 +84,8 @@ export function createExchanging(options: ExchangingOptions) {
       else askForApproval(exchange.orderId, settlement, again)
       return
     }
-    // Without a refusal, a check has confirmed that the step did not happen. No delayed copy can take effect now, and a
-    // retry needs a new id.
+    // If there is no refusal, a check has confirmed that the step did not happen. A delayed copy can no longer take
+    // effect, and a retry needs a new id.
     const fresh = refused === undefined ? { operationId: newId() } : {}
     if (cardMinorOf(stands.settlement) > 0)
       stand({ is: 'card', settlement: stands.settlement, charged: true }, fresh)
@@ -128,7 +128,7 @@ export function createExchanging(options: ExchangingOptions) {
     return isSaid
   }
 
-  /** The supervisor's approval, kept while the exchange's card is at the device. */
+  /** The supervisor's approval, kept while the card device is processing the exchange's payment. */
   let approvedBefore: string | undefined
 
   /**
@@ -150,7 +150,7 @@ export function createExchanging(options: ExchangingOptions) {
       return
     }
     const { orderId = '' } = current() ?? {}
-    // Get the approval before charging, too.
+    // Likewise, get the approval before charging the card.
     if (approval === undefined && givesAway()) {
       backToChoosing()
       askForApproval(orderId, settlement, yes => void settle(settlement, yes))
@@ -166,7 +166,7 @@ export function createExchanging(options: ExchangingOptions) {
     if (lacksShift(end) && (await askForShift())) await settle(settlement, approval)
   }
 
-  /** Sends the exchange once the cashier confirms the card's charge, or retries it with the same charge. */
+  /** Sends the exchange once the cashier confirms that the card was charged. A retry uses the same charge. */
   async function charged(printed: Slip = {}, approval = approvedBefore) {
     const stands = current()?.stands
     if (stands?.is !== 'card' || isAsking) return
@@ -213,16 +213,22 @@ export function createExchanging(options: ExchangingOptions) {
         goingBack = undefined
       })
     },
-    /** While "not charged" is being recorded, resolves to whether the cashier can choose another payment method. */
+    /** While "not charged" is being recorded, returns a promise of whether the cashier can choose another payment method. */
     goingBack: () => goingBack,
-    /** The device gave no result. Leaves the payment open on the order, and frees the till for the next customer. */
+    /**
+     * Handles a missing result from the device. The payment stays open on the order, and the till is freed for the next
+     * customer.
+     */
     unanswered() {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return
       backToChoosing()
       exchanges.setState(stop(exchange, 'unanswered'))
     },
-    /** Ends the exchange if its card's charge was recorded on the order's page. Confirming it here too would book it twice. */
+    /**
+     * Ends the exchange if its card charge was recorded on the order's page. Confirming the charge here as well would
+     * record it twice.
+     */
     follow({ payments }: Order) {
       const { exchange } = exchanges.getState()
       if (exchange?.stands.is !== 'card' || isAsking) return

@@ -27,7 +27,7 @@ export interface ExchangingOptions {
   /** Restarts the basket's hold time. Called when little time is left, since a card payment takes a while. */
   extend: () => Promise<unknown>
   notify: (notice: Notice | undefined) => void
-  /** Whether the user needs a supervisor's approval for an exchange that gives this away. */
+  /** Whether the user needs a supervisor's approval for an exchange that gives away what `given` describes. */
   needsApproval: (given: ApprovalFacts) => boolean
   askApproval: (asked: ApprovalRequest) => void
   /** Epoch milliseconds. */
@@ -75,7 +75,7 @@ export function exchangeMoves({
     return ids.basketId
   }
 
-  /** Whether exchanging for the held tickets gives away something that needs approval. */
+  /** Whether the exchange, with the tickets now held, gives away something that needs approval. */
   function givesAway(): boolean {
     const { order, places = [] } = current() ?? {}
     if (!order) return false

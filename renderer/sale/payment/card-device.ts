@@ -13,9 +13,10 @@ export interface AskedCard {
 }
 
 /**
- * A card terminal outside the application. The till calls it only after the pending order is stored in the cluster. If
- * the result is lost (through a loose cable, a reload or a power cut), the order keeps its places until the device or the
- * cashier reports the outcome. Each `signal` aborts the wait once the cashier or another window has resolved the payment.
+ * A card terminal outside the application. The till calls it only after the pending order has been stored in the cluster.
+ * If the result is lost (because of a loose cable, a reload or a power cut), the order keeps its places until the device
+ * or the cashier reports the outcome. Each method's `signal` aborts the wait once the cashier or another window has
+ * resolved the payment.
  */
 export interface CardDevice {
   /** The kind of device used for the latest charge. */
@@ -35,9 +36,10 @@ export interface AnsweredDevice extends CardDevice {
 const patienceMs = 60_000
 
 /**
- * The device configured for this till. `manual`: the cashier keys the amount into the device and enters its result here.
- * `simulated`: for training; buttons beside the payment act as the customer's card, and it never responds automatically.
- * `driven`: an integrated device, which responds through `driven`.
+ * Creates the card device that is configured for this till.
+ * - `manual`: the cashier keys the amount into the device and enters the result here.
+ * - `simulated`: for training. It never responds by itself; buttons beside the payment stand in for the customer's card.
+ * - `driven`: an integrated device, which responds through the `driven` parameter.
  * @param kindNow returns the kind from this till's settings
  */
 export function createCardDevice(

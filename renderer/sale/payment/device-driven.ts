@@ -11,7 +11,7 @@ const retryMs = 1_000
 const isAway = (failure: unknown) =>
   failure instanceof Disconnected || isRefusal(failure, 'STARTING') || isRefusal(failure, 'NOT_SIGNED_IN')
 
-/** The till's core controls this card terminal. A lost call is never resent; the page queries its outcome instead. */
+/** A card terminal that the till's core controls. A lost call is never resent; the page queries its outcome instead. */
 export function createDrivenDevice(
   cardTerminal: Pick<TerminalClient['cardTerminal'], 'charge' | 'outcome'>,
   wait: (ms: number) => Promise<void>,

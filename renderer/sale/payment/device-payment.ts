@@ -11,7 +11,7 @@ import { billOfOrder, labelOf } from '../rules/bill'
 /** The details shown to the cashier for an order that is waiting for a card device. */
 export const devicePayment = z.object({
   orderId: id,
-  /** The card payment that is at the device now. */
+  /** The card payment that the device is currently processing. */
   paymentId: id,
   number: z.string(),
   currency,
@@ -23,7 +23,7 @@ export const devicePayment = z.object({
   /** The cash received in addition to the cards, and the change due from it. */
   cashMinor: amountMinor,
   changeMinor: amountMinor,
-  /** The order was a reservation, and becomes one again if the payment fails. */
+  /** The order was a reservation, and reverts to a reservation if the payment fails. */
   isCollected: z.boolean(),
   label: z.string(),
   begunAt: instant,
@@ -72,8 +72,8 @@ function askedMinor(order: Order): number {
 }
 
 /**
- * A card payment's final result, with the id of the step that records it: charged, not charged, charged but the tickets
- * are no longer wanted, or replaced by another payment method.
+ * A card payment's final result, with the id of the step that records it. The card was charged, not charged, charged for
+ * tickets that are no longer wanted, or replaced by another payment method.
  */
 export const lastWord = z.object({
   operationId: id,

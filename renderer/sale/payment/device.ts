@@ -33,9 +33,9 @@ export interface DevicePaymentsOptions {
 }
 
 /**
- * Charges an order's cards one after another on an external device, from the pending order to the final result. Only an
- * explicit result ends a payment. After any failure the customer keeps the places, and the till asks the device or the
- * cashier for the current card's outcome.
+ * Charges an order's cards one after another on an external device, from the pending order through to the final result. A
+ * payment ends only when there is an explicit result. After any failure, the customer keeps the places, and the till asks
+ * the device or the cashier what happened to the current card payment.
  */
 export function createDevicePayments({ till, orders, device, notify, outcomes }: DevicePaymentsOptions) {
   const happened = (event: SaleEvent) => till.setState(({ sale }) => ({ sale: advance(sale, event) }))
@@ -76,7 +76,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     const { paymentId } = payment
     const step = { orderId: payment.orderId, operationId: newId() }
     notify(undefined)
-    // Stored before the message is sent, so that the page can query its outcome after a reload.
+    // Store the result before the message is sent, so that the page can query the outcome after a reload.
     happened({ on: 'word', word: { operationId: step.operationId, says } })
     const end = await outcomes.ofStep(step, () => send({ ...step, paymentId }))
     if (!lacksShift(end)) return ended(payment, is, end)
@@ -102,7 +102,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     )
   }
 
-  /** @param elsewhere another user recorded the result first, and may already have tried the next card */
+  /** @param elsewhere true if another user recorded the result first. That user may already have tried the next card. */
   function told({ cashMinor, paymentId }: DevicePayment, order: Order, elsewhere = false) {
     if (order.status === 'paying') {
       const next = devicePaymentOf(order)
@@ -151,7 +151,10 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
 
   return {
     begin,
-    /** Charges the card for an order collected on its own page, as soon as the till has no other payment open. */
+    /**
+     * Charges the card for an order that is being collected on the order's page. Waits until the till has no other
+     * payment open.
+     */
     askWhenFree(order: Order) {
       const askNow = () => {
         if (till.getState().sale.step !== 'open') return

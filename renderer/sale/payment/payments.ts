@@ -47,7 +47,10 @@ export interface PaymentsOptions {
   askApproval: (asked: ApprovalRequest) => void
   /** The ticket types on the screen, at their current prices. */
   ticketTypes: () => readonly TicketType[]
-  /** Called when the order awaits the device. `found` means that it was already pending, so the device's result is unknown. */
+  /**
+   * Called when the order is waiting for the device. `found` means that the order was already pending, so the device's
+   * result is unknown.
+   */
   onAtDevice: (payment: DevicePayment, found: boolean) => void
   /** Epoch milliseconds. */
   now: () => number
@@ -93,7 +96,7 @@ export function createPayments(options: PaymentsOptions) {
     const attempt = attemptNow(ask, agreedMinor)
     if (!attempt || underWay > 0 || sale.step !== 'open' || asksPaperFirst()) return
     notify(undefined)
-    // Stored before the first message is sent, and before another click can see the till open.
+    // Store the attempt before the first message is sent, and before another click can find the till still open.
     till.setState({ orderId: attempt.orderId, sale: advance(sale, { on: 'pay', attempt }), undo: undefined })
     const lines = basket()?.lines ?? []
     const outcome = await follow(attempt, async () => ({
@@ -211,7 +214,7 @@ export function createPayments(options: PaymentsOptions) {
     till.setState(next)
   }
 
-  /** @param wasCutShort the terminal stopped during the sale; all its windows report this until it is dismissed */
+  /** @param wasCutShort whether the terminal stopped during the sale. All its windows then show a message until it is dismissed. */
   function notSold(wasCutShort = false) {
     happened({ on: 'surely-not-sold' })
     const { sale } = till.getState()
@@ -225,7 +228,7 @@ export function createPayments(options: PaymentsOptions) {
     if (isUnpaid && !wasCutShort) notify({ tone: 'warn', ...tillText.tender.notMade })
   }
 
-  /** Waits for a sale's outcome and shows it. A refusal is left to the caller. */
+  /** Waits for a sale's outcome and shows it. The caller has to handle any refusal. */
   async function follow({ orderId }: PaymentAttempt, send?: () => ReturnType<typeof selling.settle>) {
     const onLost = () => happened({ on: 'answer-lost' })
     const end = await outcomes.of({ id: orderId, send, ask: () => selling.settle({ orderId }), onLost })

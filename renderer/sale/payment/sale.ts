@@ -16,11 +16,11 @@ import { billOfOrder, labelOf } from '../rules/bill'
 import { placeId } from '../rules/places'
 import type { DevicePayment, DeviceResolution } from './device-payment'
 
-/** How a customer pays, or keeps places without paying yet. */
+/** How a customer pays for places, or keeps them without paying yet. */
 export const way = z.enum(['cash', 'card', 'split', 'gift', 'reserve', 'invoice'])
 export type CheckoutMethod = z.infer<typeof way>
 
-/** A payment attempt, with the data to report its outcome even after a reload. It has no `basketId` if nothing was held. */
+/** A payment attempt, with the data needed to report its outcome even after a reload. `basketId` is absent if nothing was held. */
 export const attempt = z.object({
   orderId: id,
   basketId: id.optional(),
@@ -39,9 +39,11 @@ export const attempt = z.object({
 export type PaymentAttempt = z.infer<typeof attempt>
 
 /**
- * The till's payment state. `paying`, `checking`: the outcome is not known yet. `not-sold`: the sale definitely failed;
- * lasts until the cashier has returned the money. `device`: the order is waiting for the card device's result.
- * `settling`: that result is being written to the order.
+ * The till's payment state.
+ * - `paying`, `checking`: the outcome is not known yet.
+ * - `not-sold`: the sale definitely failed. This state lasts until the cashier has returned the money.
+ * - `device`: the order is waiting for the card device's result.
+ * - `settling`: the device's result is being written to the order.
  */
 export type CurrentSale =
   | { step: 'open' }
@@ -73,7 +75,7 @@ export type SaleEvent =
 
 export const openSale: CurrentSale = { step: 'open' }
 
-/** The next state. Returns the same object if the event does not apply, such as a second click on Pay. */
+/** Returns the next state, or the same object if the event does not apply (for example, a second click on Pay). */
 export function advance(sale: CurrentSale, event: SaleEvent): CurrentSale {
   switch (event.on) {
     case 'pay':
@@ -113,7 +115,7 @@ export function advance(sale: CurrentSale, event: SaleEvent): CurrentSale {
 export const moneyBack = z.object({ method: paymentMethod, amountMinor })
 export type PendingRefund = z.infer<typeof moneyBack>
 
-/** The refunds for these parts: all cash as one amount, and each card or voucher separately. */
+/** The refunds for these parts. All cash is combined into one amount, while each card or voucher is listed separately. */
 export function handedBack(parts: readonly (Payment | Refund)[]): PendingRefund[] {
   const back: PendingRefund[] = []
   for (const part of parts) {
@@ -124,7 +126,7 @@ export function handedBack(parts: readonly (Payment | Refund)[]): PendingRefund[
   return back
 }
 
-/** The summary of the last sale that stays on the screen, taken from its order in the cluster. */
+/** The on-screen summary of the last sale, taken from its order in the cluster. */
 export const lastSale = z.object({
   orderId: id,
   number: z.string(),
@@ -138,7 +140,7 @@ export const lastSale = z.object({
   methods: z.array(paymentMethod).default([]),
   /** The response was lost, and a later check confirmed that the sale succeeded. */
   checked: z.boolean(),
-  /** The time of the sale, if it was before the terminal's restart. */
+  /** The time of the sale. Set only if the sale was made before the terminal restarted. */
   earlierAt: z.string().optional(),
   as: z.enum(['cash', 'paid', 'reserved', 'invoice']).default('cash'),
   /** A reservation's expiry, or an invoice's due date. */
@@ -220,7 +222,7 @@ function aboutOf(order: Order): string {
     .join(' · ')
 }
 
-/** The change due from the cash that was taken last: for the sale, or for the latest deposit of an unpaid order. */
+/** The change due from the cash paid for the sale or, if the order is unpaid, for its latest deposit. */
 export function changeMinorOf(order: Order): number {
   const latest = order.status === 'reserved' && order.payments.findLast(payment => payment.takenIn)?.takenIn
   return order.payments

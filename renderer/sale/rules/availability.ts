@@ -8,7 +8,7 @@ interface PlaceAvailability {
   left: number
 }
 
-/** The thresholds for showing the places left in amber: one in eight, or a dozen. */
+/** The number of places left is shown in amber when it falls to one in eight, or to a dozen. */
 const lowShare = 1 / 8
 const lowCount = 12
 
@@ -21,8 +21,8 @@ export function placesAvailability({
 }
 
 /**
- * Whether few places remain after taking `count`. If so, the till holds them immediately, since another till could
- * promise them too. Uses the same threshold that turns the display amber.
+ * Whether only a few places would remain after taking `count`. If so, the till holds the requested places immediately,
+ * because another till could promise them too. The threshold is the same one that turns the display amber.
  */
 export function areFewLeft({ capacity, left }: PlaceAvailability, count: number): boolean {
   return placesAvailability({ capacity, left: left - count }) !== 'plenty'

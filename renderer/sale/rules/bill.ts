@@ -12,8 +12,8 @@ import { type GoodsItem, goodsInWords } from './goods'
 import { type PickedTickets, sameKind, ticketsOf } from './picks'
 
 /**
- * A line of the basket panel: one numbered seat, or `count` general admission places. `held` lists those places, and is
- * empty if they are only picked. For a party price, `of` has the price of the whole party.
+ * A line in the basket panel: either one numbered seat or `count` general admission places. `held` lists those places,
+ * and is empty if they are only picked. For a party price, `of` holds the price for the whole party.
  */
 export type BillLine =
   | { kind: 'seat'; seat: TicketLine }
@@ -45,7 +45,7 @@ export interface Bill {
   totalMinor: number
   /** Undefined while the bill is empty. */
   currency: string | undefined
-  /** A price whose minimum ticket count is not met. The bill cannot be paid until it is. */
+  /** A price whose minimum ticket count has not been reached. The bill cannot be paid until the minimum is reached. */
   unmet?: UnmetPrice | undefined
   /** Set during an exchange. `totalMinor` is then the difference. */
   exchange?: ExchangePart
@@ -56,7 +56,7 @@ export function isNumbered(line: TicketLine): boolean {
   return line.placeLabel !== line.areaName
 }
 
-/** The selectable basket lines: each season ticket, each other seat, and one held standing place per price. */
+/** The basket lines that can be selected: every season ticket, every other seat, and one held standing place per price. */
 export const choosableLines = (held: readonly TicketLine[]): TicketLine[] => [
   ...new Map(
     held.map(line => [
@@ -162,7 +162,7 @@ export const billOfOrder = ({
 }: Pick<Order, 'lines' | 'currency' | 'goods'>): Bill =>
   billOf({ lines, currency }, [], { ...plainPrices, goods: goods.map(line => ({ ...line, currency })) })
 
-/** `2 season tickets, 1 ticket`; undefined without a season ticket. */
+/** A summary such as `2 season tickets, 1 ticket`. Undefined if the bill has no season tickets. */
 export function seasonsInWords({ groups, ticketCount }: Bill): string | undefined {
   const held = groups.flatMap(({ lines }) =>
     lines.flatMap(line => (line.kind === 'seat' ? line.seat : line.held)),
@@ -220,7 +220,7 @@ export function countByPriceType(
   return counts
 }
 
-/** The exchange details of a bill. The bill's total is then the amount due, or the refund if negative. */
+/** The exchange details of a bill. In an exchange, the bill's total is the amount due, and a negative total is a refund. */
 export interface ExchangePart {
   /** The tickets being returned. */
   given: readonly TicketLine[]

@@ -27,8 +27,8 @@ const offerOf = (type: string, more: Partial<TicketType> = {}): TicketOffer => (
 })
 
 /**
- * A zone in its own section, with one string per row: `w` is an available wheelchair place, `.` an available seat and `s`
- * a sold one.
+ * A zone in its own section, with one string per row. `w` is an available wheelchair place, `.` is an available seat and
+ * `s` is a sold seat.
  */
 function zone(type: string, at: number, ...rows: string[]) {
   const section = hallSection({

@@ -10,18 +10,25 @@ import { seatedParts } from './seat-parts'
 /** An alternative to a request that cannot be met. */
 export interface Elsewhere extends TicketRequest {
   ticketName: string
-  /** How many such places there are. */
+  /** The number of places available for this alternative. */
   left: number
-  /** `all`: the whole request elsewhere. `rest`: only the tickets missing from the basket. `fewer`: fewer tickets. */
+  /**
+   * `all` offers the whole request elsewhere, `rest` offers only the tickets that the basket is missing, and `fewer`
+   * offers fewer tickets.
+   */
   is: 'all' | 'rest' | 'fewer'
 }
 
-/** More buttons than this are slower to read than the map. */
+/** With more buttons than this, it is quicker to read the map. */
 const mostOffered = 3
 
 /**
- * Finds alternatives to a request: all of it, or else the missing part, in another zone; standing places; or fewer seats
- * in the same zone. Offers only ticket types that have the requested price types.
+ * Finds alternatives to a request:
+ * - the whole request, or else the missing part, in another zone;
+ * - standing places;
+ * - fewer seats in the same zone.
+ *
+ * Only ticket types that have the requested price types are offered.
  * @param ownPlaces places already in the basket, which count as the request's first tickets
  * @param together offer only zones where the whole party can sit in one part of the hall
  */

@@ -49,7 +49,7 @@ export function stillWanted(
   for (const { priceType } of given) {
     const left = have.get(priceType) ?? 0
     if (left > 0) have.set(priceType, left - 1)
-    // A new ticket of a price type that was not returned also replaces an old ticket.
+    // A new ticket replaces an old one even if none of the returned tickets has its price type.
     else if (others > 0) others--
     else wanted.push(priceType)
   }

@@ -6,8 +6,8 @@ import { type GoodsLine, goodsLine } from '#shared/orders/order'
 import { basketText, formatMoney, named } from '../../ui/text'
 
 /**
- * A merchandise item, gift card or donation. It exists only in the page until the sale. For donated change,
- * `changeOfMinor` is the cash that was typed.
+ * A merchandise item, gift card or donation. Until it is sold, it exists only in the page. If the donation is the
+ * customer's change, `changeOfMinor` is the cash amount that was typed.
  */
 export const piece = goodsLine.extend({ currency, changeOfMinor: z.number().optional() })
 export type GoodsItem = z.infer<typeof piece>

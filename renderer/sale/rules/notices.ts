@@ -29,7 +29,7 @@ export interface Adding {
 
 /** The action that a notice offers on Enter and on its button. */
 export type Remedy =
-  /** `typed`: digits to keep as the customer's cash, since they were not a count. */
+  /** `typed` holds digits that turned out not to be a ticket count. They are kept as the customer's cash amount. */
   | ({ does: 'add'; typed?: string } & Adding)
   | { does: 'hold-again'; lines: readonly TicketLine[]; besides?: BasketExtras }
   | { does: 'hold-seat'; seat: SeatChoice }
@@ -46,13 +46,16 @@ export interface Notice {
   what: string
   next: string
   remedy?: Remedy & { label: string }
-  /** The notice asks how many tickets were meant. The price keys add none until it is answered. */
+  /** The notice asks how many tickets the cashier meant. The price keys add no tickets until it is answered. */
   isCount?: boolean
   /** Alternatives to the remedy. */
   others?: readonly (Remedy & { label: string })[]
-  /** How many requested wheelchair places were not available. The next hold warns if it has none. */
+  /**
+   * The number of requested wheelchair places that were not available. A warning is shown if the next hold includes no
+   * wheelchair place.
+   */
   lacking?: number
-  /** The notice only repeats the basket's restricted-view note, so another warning may replace it. */
+  /** The notice only repeats the basket's restricted-view note, so another warning can replace it. */
   isView?: boolean
   /** The basket is not what the cashier asked for, so the next Enter does not sell it. */
   stopsEnter?: boolean
@@ -69,7 +72,7 @@ export const notHeld = (notice: Pick<Notice, 'what' | 'next'> & Partial<Notice>)
   stopsEnter: true,
 })
 
-/** A customer's state apart from the held places. */
+/** The state kept for a customer, other than the held places. */
 export type BasketExtras = Pick<TillState, 'picks' | 'goods' | 'vouchers' | 'buyer'>
 
 /** Routine refusals of a sale. All other failures are shown in red. */
@@ -93,9 +96,9 @@ export interface Failed {
   tenderedMinor?: number
   /** For a single taken seat: the nearest available seats, with the ticket and price type to use for each. */
   nearest?: readonly (SeatChoice & { label: string })[]
-  /** When too few places are left: the alternatives. */
+  /** The alternatives, if too few places are left. */
   elsewhere?: readonly Elsewhere[]
-  /** When standing places are sold out: the requested price. */
+  /** The requested price, if standing places are sold out. */
   asked?: { eventId: string; ticketType: string; priceType?: string | undefined } | undefined
 }
 
@@ -143,8 +146,8 @@ export function noticeOf({
         )
         .map(line => [line.priceType, line]),
     )
-    // Offer to switch a place already in the basket to this price, such as a house seat that was added at the first
-    // price.
+    // Offer to apply this price to a place that is already in the basket, such as a house seat that was added at the
+    // first price.
     if (otherPrices.size > 0 && priceType && elsewhere.length === 0) {
       const others = [...otherPrices.values()].map(line => ({
         does: 'retype' as const,
@@ -177,7 +180,7 @@ export function noticeOf({
   return notice
 }
 
-/** Explains the refusal when the taken place is not the requested one but a rival place that shares its position. */
+/** Explains a refusal that was caused not by the requested place, but by a taken place that shares its position. */
 function whyEnded([first]: readonly TakenPlace[]): string | undefined {
   const ended = first?.ends
   return ended && tillText.sameSpot(named(ended.placeLabel))
@@ -193,7 +196,7 @@ export function unmetNotice({ name, rule, needs, has }: UnmetPrice): Notice {
   }
 }
 
-/** One sentence for each reason why seats among `lines` have a restricted view. */
+/** Describes the restricted-view seats in `lines`, with one sentence for each reason. */
 export function restrictedViews(lines: readonly TicketLine[]): string[] {
   const seats = lines.filter(line => line.seatKind === 'restricted-view')
   return [...new Set(seats.map(seat => seat.viewNote))].map(viewNote => {
@@ -202,7 +205,7 @@ export function restrictedViews(lines: readonly TicketLine[]): string[] {
   })
 }
 
-/** Warns of the restricted views among seats that were just held; undefined if they have none. */
+/** Warns if any of the seats that were just held have a restricted view. Returns undefined otherwise. */
 export function viewNotice(lines: readonly TicketLine[]): Notice | undefined {
   const what = restrictedViews(lines).join(' ')
   return what ? { tone: 'warn', what, next: tillText.tellCustomer, isView: true } : undefined
@@ -232,7 +235,7 @@ export function besideNotice(byHand: readonly TicketLine[], beside: number, coun
   return { tone: 'warn', ...tillText.notBeside(named(byHand.at(-1)?.placeLabel ?? ''), beside, count) }
 }
 
-/** Another customer's expired reservation was released for this customer. */
+/** Reports that another customer's expired reservation was released to make room for this customer. */
 export function releasedNotice({ name = '', until, number }: Released, timeZone: string): Notice {
   const now = Date.now()
   const isToday = dayKey(until, timeZone) === dayKey(now, timeZone)
@@ -240,7 +243,7 @@ export function releasedNotice({ name = '', until, number }: Released, timeZone:
   return { tone: 'warn', ...tillText.released(name, since, number) }
 }
 
-/** The chosen ticket has no such price. */
+/** Reports that the chosen ticket type does not have this price. */
 export function noSuchPriceNotice(words: Pick<Notice, 'what' | 'next'>, elsewhere: readonly Elsewhere[]) {
   return withElsewhere(notHeld(words), elsewhere)
 }
@@ -267,7 +270,7 @@ export function holdEndedNotice(
 ): Notice {
   if (cancelled && lines[0])
     return { tone: 'warn', ...tillText.cancelledMeanwhile(performanceName(lines[0], timeZone)) }
-  // Allow for the page learning of a deadline slightly late.
+  // Allow for the fact that the page finds out about a deadline slightly late.
   const what = leftMs > 5_000 ? tillText.endedEarly : tillText.holdEnded.what
   return withHoldAgain({ tone: 'warn', ...tillText.holdEnded, what }, lines)
 }

@@ -4,7 +4,7 @@ import { isForOne } from '#shared/events/price-terms'
 import { countSlots, slotState } from '#shared/selling/occupancy'
 import type { PlannedInventory } from '../../stores/inventory'
 
-/** A ticket type as currently offered at the counter. `whyNot` is the reason it cannot be sold. */
+/** A ticket type as currently offered at the counter. `whyNot` is the reason why it cannot be sold, if any. */
 export interface TicketOffer {
   type: TicketType
   whyNot: ReturnType<typeof whyNotOnSale>
@@ -27,7 +27,7 @@ export function offerForZone(offers: readonly TicketOffer[], zone: string): Tick
   return selling.find(offer => !offer.whyNot) ?? selling[0]
 }
 
-/** The chosen offer: the one named, else the first on sale, else the first. */
+/** The chosen offer. Falls back to the first offer that is on sale, and then to the first offer in the list. */
 export function chosenOffer(
   offers: readonly TicketOffer[],
   type: string | undefined,
@@ -35,7 +35,7 @@ export function chosenOffer(
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 
-/** The default offer for a new customer: the first on sale with a place available. */
+/** The default offer for a new customer: the first offer that is on sale and has a place available. */
 export function usualOffer(
   inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
   offers: readonly TicketOffer[],
@@ -55,8 +55,9 @@ export interface PriceKey extends Pick<Price, 'priceType' | 'name'> {
 }
 
 /**
- * The price types in key order: F1 to F8, then those shown in a list. The order comes from the venue's list, so that a
- * price type has the same key in every zone and every event. Unlisted price types come last.
+ * The price types in key order: first F1 to F8, then the rest, which are shown in a list. The order follows the venue's
+ * list of price types, so that each has the same key in every zone and at every event. Price types that the venue has not
+ * listed come last.
  */
 export function priceKeys(offers: readonly TicketOffer[], listed: Inventory['priceTypes'] = []): PriceKey[] {
   const keys = new Map(listed.map(({ priceType, name }) => [priceType, { priceType, name, isSold: false }]))

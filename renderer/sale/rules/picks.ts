@@ -6,8 +6,8 @@ import { termsOf, withPartyShares } from '#shared/events/price-terms'
 import type { PlaceSelection } from '#shared/selling/contract'
 
 /**
- * General admission places that are chosen but not held; payment sells them in one step. The price is the one quoted to
- * the customer. The terminal refuses the sale if the price has changed.
+ * General admission places that have been chosen but are not held. They are sold in a single step at payment. The price
+ * is the one quoted to the customer, and the terminal refuses the sale if it has changed.
  */
 export const picked = z.object({
   eventId: id,
@@ -84,7 +84,7 @@ export function withPick(picks: readonly PickedTickets[], more: PickedTickets): 
   return picks.map(pick => (pick === known ? { ...pick, count: pick.count + count } : pick))
 }
 
-/** Removes `count` tickets of one kind from `picks`, or at least one whole party. */
+/** Removes `count` tickets of one kind from `picks`. For a party price, removes at least one whole party. */
 export function withoutPick(picks: readonly PickedTickets[], kind: TicketKind, count = 1): PickedTickets[] {
   return picks.flatMap(pick => {
     if (!sameKind(pick, kind)) return [pick]
@@ -93,7 +93,7 @@ export function withoutPick(picks: readonly PickedTickets[], kind: TicketKind, c
   })
 }
 
-/** A ticket's price in `types`; undefined if it is not there, e.g. because it is for another event. */
+/** Looks up a ticket's price in `types`. Undefined if it is not found, for example because the ticket is for another event. */
 export function listedPrice(kind: TicketKind, types: readonly TicketType[]): Price | undefined {
   const type = types.find(({ eventId, type }) => eventId === kind.eventId && type === kind.ticketType)
   return type?.prices.find(({ priceType }) => priceType === kind.priceType)

@@ -1,6 +1,6 @@
 import type { PlaceSelection } from '#shared/selling/contract'
 
-/** A group of tickets of one type: the price type of each, and how many are for wheelchair places. */
+/** A request for several tickets of one type. It gives each ticket's price type and the number of wheelchair places. */
 export interface TicketRequest {
   ticketType: string
   priceTypes: readonly string[]

@@ -46,7 +46,7 @@ export function placesBySection(
   most = places.length,
 ): string {
   const sorted = places.toSorted((one, other) => byLabel(one.placeLabel, other.placeLabel))
-  // Use the full list if it is no longer than the truncated one, as happens with a long run.
+  // Use the full list if its text is no longer than the truncated text, as happens with a long range of seats.
   const [all, some] = [sectionsInWords(sorted, sorted.length), sectionsInWords(sorted, most)]
   return all.length <= some.length ? all : some
 }

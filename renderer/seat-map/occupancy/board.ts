@@ -9,19 +9,20 @@ interface ZoneAvailability {
 }
 
 /**
- * The current appearance of every seat on a plan. The cost of an update depends on the size of the change, not of the
- * plan. Listeners are called after every change; the painter fetches the seats that changed since its last call.
+ * The current appearance of every seat on a plan. The cost of an update depends on the size of the change, not the size
+ * of the plan. Listeners are called after every change, and the painter then fetches the seats that have changed since it
+ * last asked.
  */
 export interface Board {
   readonly plan: SeatPlan
-  /** By seat index; see `look`. */
+  /** Each seat's look, by seat index. See `look`. */
   readonly looks: Uint8Array
   /** The total and available seat counts, by zone index and by area index. */
   readonly zones: readonly Readonly<ZoneAvailability>[]
   readonly areas: readonly Readonly<ZoneAvailability>[]
   /** Each area's slot states and holders, by area index; undefined for an area without data. */
   readonly views: readonly (AreaView | undefined)[]
-  /** Seats in the selection being made. They are drawn as if already requested. */
+  /** The seats in the selection that the user is making. They are drawn as if they had already been requested. */
   readonly picked: ReadonlySet<number>
   /** The rules that give blocked seats their letters and colours. */
   readonly holdRules: HoldRules
@@ -33,7 +34,7 @@ export interface Board {
   onChange(listener: () => void): () => void
 }
 
-/** A fingerprint of `count` seats from `first` on. It changes whenever their looks or descriptions may have. */
+/** A fingerprint of `count` seats, starting at `first`. It changes whenever their looks or descriptions might have changed. */
 export function standingOf(board: Board, first: number, count = 1): string {
   const { plan, looks } = board
   const view = board.views[rowOf(plan, first).area]
@@ -46,11 +47,11 @@ export function standingOf(board: Board, first: number, count = 1): string {
   return text
 }
 
-/** Why a seat is blocked; undefined if it is not, or if the reason is not known. */
+/** Why a seat is blocked. Undefined if the seat is not blocked or the reason is unknown. */
 export const blockOf = ({ plan, views }: Board, index: number): BlockWhy | undefined =>
   views[rowOf(plan, index).area]?.blocks?.[plan.slot[index] ?? -1]
 
-/** Areas are compared in chunks of this many slots; equal chunks cost almost nothing. */
+/** Areas are compared in chunks of this many slots. An unchanged chunk takes almost no time to compare. */
 const pieceLength = 512
 
 export function createBoard(plan: SeatPlan): Board {
@@ -186,7 +187,7 @@ export function createBoard(plan: SeatPlan): Board {
   }
 }
 
-/** The looks that override those from the inventory feed. Later layers win. */
+/** The looks that override the looks from the inventory feed. Later layers take precedence. */
 function overridesOf(
   plan: SeatPlan,
   { overdue = [], returning = [], ours, asked, unknown }: OccupancyView,

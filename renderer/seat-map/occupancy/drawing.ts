@@ -21,7 +21,7 @@ const halfOf: Record<SeatAppearance, number> = {
   [look.returning]: 0.47,
   [look.unknown]: 0.47,
 }
-/** Looks that stand out are drawn last, over their neighbours. */
+/** The most prominent looks are drawn last, on top of their neighbours. */
 const drawingOrder: readonly SeatAppearance[] = [
   ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
   ...[look.returning, look.asked, look.unknown, look.ours],
@@ -32,7 +32,7 @@ const placeInOrder = Uint8Array.from(drawingOrder, (_, index) =>
 )
 /** At this pitch (CSS pixels) and above, available seats also show their numbers. */
 const numbersFromPitch = 24
-/** Below this pitch a number would cover the colour of a seat in the basket. */
+/** Below this pitch, a seat number would hide the colour that marks a seat as being in the basket. */
 const ownNumbersFromPitch = 10
 /** Wheelchair places are marked with a circle. */
 const wheelchair = seatKinds.indexOf('wheelchair')
@@ -41,7 +41,10 @@ const restrictedView = seatKinds.indexOf('restricted-view')
 /** The opacity of seats that the legend's filter does not highlight. */
 const dimmed = 0.22
 
-/** Draws a board's seats by state. When seats are too small, draws sections with their number of available seats. */
+/**
+ * Draws a board's seats according to their state. If the seats are too small, draws the sections instead, each with its
+ * number of available seats.
+ */
 export function drawingOf(shown: SectionsShown): SeatDrawing {
   const { board, zoneColours, filter } = shown
   const { plan, looks } = board
@@ -69,7 +72,10 @@ export function drawingOf(shown: SectionsShown): SeatDrawing {
   }
 }
 
-/** Blocked seats show their kind's colour and letter. They show a cross if they have no kind or the letter does not fit. */
+/**
+ * A blocked seat shows the colour and letter of its hold type. It shows a cross instead if it has no hold type or the
+ * letter does not fit.
+ */
 function drawHolds(ctx: CanvasContext, scene: Scene, board: Board, seats: readonly number[]) {
   const rules = seats.map(index => ruleOf(board.holdRules, blockOf(board, index) ?? { kind: 'other' }))
   for (const rule of new Set(rules)) {
@@ -92,7 +98,7 @@ function drawLook(
   const half = halfOf[seatLook]
   // Enlarged seats overlap their neighbours, so a border in the background colour separates them.
   if (half > 0.4) square(ctx, scene, seats, half + 0.1, { fill: scene.palette.ground })
-  // Wheelchair places are round in every state: neither a colour nor a mark is enough at thirteen pixels.
+  // Wheelchair places are round in every state, because at thirteen pixels a colour or a mark alone is not clear enough.
   const isWheelchair = (index: number) => scene.plan.kind[index] === wheelchair
   const how = { ...inkOf(seatLook, scene.palette, colour), ...ink }
   square(

@@ -5,7 +5,7 @@ import { look } from './looks'
 const markedKinds = ['wheelchair', 'companion', 'restricted-view'] as const
 export type MarkedKind = (typeof markedKinds)[number]
 
-/** The kinds of seat that this plan has, and that the map marks. */
+/** The kinds of seat in this plan that are marked on the map. */
 export const markedKindsIn = (plan: SeatPlan): MarkedKind[] =>
   markedKinds.filter(kind => plan.kind.includes(seatKinds.indexOf(kind)))
 

@@ -16,7 +16,7 @@ export const look = {
   gone: 5,
   /** Part of a sale whose response was lost. */
   unknown: 6,
-  /** Unclaimed, but no ticket for its zone is on sale, or a rival place that shares its position is taken. */
+  /** Unclaimed, but either no ticket is on sale for its zone, or another place that shares its position is taken. */
   notOnSale: 7,
   /** Reserved, but the reservation has expired: another customer can have the seat. */
   overdue: 8,
@@ -28,7 +28,7 @@ export type SeatAppearance = (typeof look)[keyof typeof look]
 /** The states and holders of one area's slots. */
 export type AreaView = Pick<InventoryArea, 'area' | 'states' | 'holders' | 'blocks'>
 
-/** The inputs that determine the seats' looks, in addition to their own states. All places belong to this event. */
+/** The inputs that determine how seats look, in addition to the seats' own states. All the places belong to the same event. */
 export interface OccupancyView {
   areas: readonly AreaView[]
   /** In the basket on this screen. */

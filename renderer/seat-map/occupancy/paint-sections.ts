@@ -21,8 +21,9 @@ export interface SectionsShown {
 }
 
 /**
- * When zoomed out, draws each visible section as a shape with its name and the number of seats left, a few sections per
- * step. The shape is filled from the bottom in proportion to its available seats; the rest is grey.
+ * When the map is zoomed out, draws each visible section as a shape with its name and the number of seats left. It draws
+ * a few sections per step. Each shape is filled from the bottom in proportion to its available seats, and the rest is
+ * grey.
  */
 export function* paintSections(
   ctx: CanvasContext,
@@ -48,7 +49,7 @@ function isInSight({ camera, plan }: Scene, { width, height }: Size, { box }: Se
   return to.x > 0 && to.y > 0 && from.x < width && from.y < height
 }
 
-/** A section is highlighted by its main zone. Filters on single seats do not apply at this zoom. */
+/** A section is highlighted if its main zone is. Filters on individual seats do not apply at this zoom level. */
 function isLit({ plan }: Scene, { filter }: SectionsShown, { zone }: SectionOutline): boolean {
   return filter?.by !== 'zones' || filter.zones.includes(plan.zones[zone] ?? '')
 }

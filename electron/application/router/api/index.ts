@@ -34,7 +34,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
     ...entries(services, api),
   }
 
-  /** The loop over the contract cannot be typed for each operation individually. */
+  /** The loop over the contract cannot give each operation its own type. */
   const answerTo = async ({ servedBy }: ApiOperation, input: unknown, key: ApiKey, attempt?: ApiAttempt) => {
     try {
       const { eventId } = (input ?? {}) as { eventId?: string }
@@ -62,7 +62,7 @@ export function createApiRouter(services: Services, api: Api, log: Log): AnyRout
     return answer
   }
 
-  /** The key's task is checked before the input is validated, just like a page's role. */
+  /** The API key's task is checked before the input is validated, just as a page's role is. */
   const guarded = (operation: ApiOperation) =>
     implement(apiContract)
       .$context<ApiClientContext>()

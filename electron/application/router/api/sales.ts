@@ -28,7 +28,7 @@ export const sales: ApiHandlers<typeof salesOperations> = (
     orders: await Promise.all(rows.map(shownTo(key))),
   })
 
-  /** Returns checks for which orders the session's customer has bought, and which of those they may see. */
+  /** Returns functions that check whether the session's customer bought an order, and whether they are allowed to see it. */
   async function customerOf(key: ApiKey, session: string) {
     const username = await sessions.whose(key, session)
     const usernames = await customers.usernamesOf(username)
@@ -57,8 +57,7 @@ export const sales: ApiHandlers<typeof salesOperations> = (
 
   /** @throws Refusal `NOT_FOUND` for a user who is not a customer or has been erased */
   async function buyerOf(key: ApiKey, { guest, language, session, customerId }: NewOrder) {
-    // Use a fresh id. A shop knows its call's id, and must not be able to use it to find out whether a customer was
-    // created.
+    // Use a fresh id. A shop knows the id of its call, which must not reveal whether a customer was created.
     if (guest) return customers.forGuest(actorOf(key), { ...guest, language, username: newId() })
     const username = session === undefined ? customerId : await sessions.whose(key, session)
     return username && (await customers.profile(username)).username

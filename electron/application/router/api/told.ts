@@ -7,10 +7,10 @@ import { refusalText } from '#shared/languages/en/refusals/index'
 import type { Sentence } from '#shared/languages/sentence'
 import { isCoded } from '#shared/languages/wording'
 
-/** Refusal fields that only staff may see: who has a place or an address, and at which till. */
+/** Refusal fields that only staff are allowed to see: who has taken a place or uses an address, and at which till. */
 const forStaff = new Set(['sellerName', 'byName', 'usedBy', 'email', 'terminalId'])
 
-/** A refusal's data in the form that API clients may see and that may be stored. Messages are converted to English text. */
+/** Returns a refusal's data in a form that is safe to store and to show to API clients. Messages become English text. */
 export const publicData = (data: unknown): Record<string, unknown> =>
   JSON.parse(
     JSON.stringify(data ?? {}, function (this: { state?: string }, name, value: unknown) {
@@ -27,7 +27,7 @@ const holdAgain = {
   next: 'Unless it became an order, create a new hold or refund what you have charged.',
 }
 
-/** Overrides for counter messages that refer to the screen or name people. */
+/** Replacements for those counter messages that refer to the screen or mention people by name. */
 const forPrograms: { [Code in RefusalCode]?: (data: RefusalData<Code>) => Partial<Sentence> } = {
   SEAT_TAKEN: ({ taken }) => ({
     what: `Not available: ${taken.map(({ placeLabel }) => placeLabel).join('; ') || 'the requested seats'}.`,

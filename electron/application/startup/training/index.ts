@@ -10,7 +10,7 @@ import type { OpenPractice } from './start-practice'
 /** How long a training session survives with no window. Long enough for a reload or a dropped connection. */
 const unattendedMs = 60_000
 
-/** Training mode runs at most one copy of the venue, which starts on first use and is deleted when its last window closes. */
+/** Training mode runs at most one copy of the venue. The copy starts on first use and is deleted when its last window closes. */
 export function createTraining(options: AppOptions): Training & { close(): Promise<void> } {
   const { log } = options
   const folder = join(options.dataDir, 'training')

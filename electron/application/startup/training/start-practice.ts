@@ -28,8 +28,8 @@ export interface OpenPractice extends Practice {
 }
 
 /**
- * Starts a second terminal in `dataDir` with the training capabilities, on its own etcd node holding a copy of the venue.
- * None of its services has access to `real`.
+ * Starts a second terminal in `dataDir` with the training capabilities. It runs on its own etcd node, which holds a copy
+ * of the venue. None of its services has access to `real`.
  * @returns undefined if the venue has nothing on sale
  */
 export async function startPractice(

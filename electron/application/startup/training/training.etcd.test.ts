@@ -91,7 +91,7 @@ it('ticks off ten sales, marks their printed documents, and leaves the real venu
     gridPlan({ rows: 3, seats: 8, change: seat => (seat.seatId === 's1-3-8' ? { kind: 'wheelchair' } : {}) }),
   )
   const child = { priceType: 'child', name: 'Child', priceMinor: 10_00 }
-  // Far enough ahead that the real till sends no reminders during the test.
+  // The event is far enough in the future that the real till sends no reminders during the test.
   const ticketTypes = [frontTicket([adultPrice, child])]
   await real.events.create(newPerformance(eventId, { plan, ticketTypes }, inDays(3)))
   const until = new Date(Date.now() + 3_600_000).toISOString()

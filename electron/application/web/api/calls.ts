@@ -27,11 +27,11 @@ export function serveCalls(router: AnyRouter, api: Api) {
           })
           if (!response)
             return { matched: true, response: ended(arrival, noted, refused(apiError('NO_SUCH_CALL'))) }
-          // The key may have been revoked while a read was waiting.
+          // The API key may have been revoked while a read request was waiting.
           if (!noted.as) api.keyWith(secret)
           return { matched: true, response: ended(arrival, noted, response) }
         } catch (error) {
-          // The router records the operation first, so any earlier error must concern the body.
+          // The router records the operation as its first step, so any error before that must be about the request body.
           const why = noted.operation ? error : apiError('BODY_UNREADABLE')
           return { matched: true, response: ended(arrival, noted, refused(why)) }
         }
@@ -72,7 +72,7 @@ export function serveCalls(router: AnyRouter, api: Api) {
   }
 }
 
-/** The library would otherwise accept forms and files too. */
+/** Detects other kinds of body, because the library would also accept forms and files. */
 function hasOtherBody({ headers }: IncomingMessage): boolean {
   const hasBody = Number(headers['content-length']) > 0 || headers['transfer-encoding'] !== undefined
   const isJson = /^application\/json\b/.test(headers['content-type'] ?? '') && !headers['content-disposition']

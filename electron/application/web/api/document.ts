@@ -59,7 +59,7 @@ export async function openApiDocument(version: string): Promise<OpenAPI.Document
   return { ...head, paths, components: { ...components, schemas: { ...components?.schemas, ...schemas } } }
 }
 
-/** Gives a JSON body's schema a title, unless the contract already has. */
+/** Adds a title to a JSON body's schema, unless the contract has already set one. */
 function entitle(body: object | undefined, title: string): void {
   const schema = (body as OpenAPI.ResponseObject | undefined)?.content?.[json]?.schema
   if (schema && !('$ref' in schema)) schema.title ??= title
@@ -91,7 +91,7 @@ function errorAnswers(operation: ApiOperation) {
 }
 
 /**
- * Moves each titled schema out of `paths` and leaves a reference, so that client generators emit a single type for it.
+ * Replaces each titled schema in `paths` with a reference, so that client generators emit a single type for the schema.
  * @throws Error if two different schemas have the same title
  */
 function withNamedSchemas(inline: OpenAPI.PathsObject) {

@@ -10,7 +10,7 @@ const unreadBytesMax = 256_000
 /** The subscribers of one event. */
 export interface FanOut {
   readonly size: number
-  /** Sends the changes since position `after` (or the full state), and then every subsequent change. */
+  /** Sends the socket either the changes since position `after` or the full state, followed by every later change. */
   add(socket: WebSocket, after: string | undefined): void
   remove(socket: WebSocket): void
   /** Call this after each change to the channel. */

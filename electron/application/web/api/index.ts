@@ -11,7 +11,7 @@ import { serveCalls } from './calls'
 import { apiPage, pagePolicy } from './page'
 import { serveSubscribers } from './subscribers'
 
-/** No response depends on cookies or on the request's origin, so any web page may read whatever its key allows. */
+/** No response depends on cookies or on the request's origin, so any web page is allowed to read what its API key permits. */
 const everyAnswer = new Map([
   ['access-control-allow-origin', '*'],
   ['cache-control', 'no-store'],
@@ -50,7 +50,7 @@ export function openApiSite(services: Services, log: Log): Site {
   }
 }
 
-/** The URL that the client used. It is embedded in a script, so a host name with unexpected characters is ignored. */
+/** The URL that the client used. The URL is embedded in a script, so a host name with unexpected characters is ignored. */
 function addressOf({ headers: { host = '' }, socket }: IncomingMessage): string {
   const name = /^[\w.:[\]-]+$/.test(host) ? host : `${socket.localAddress}:${socket.localPort}`
   return `${socket instanceof TLSSocket ? 'https' : 'http'}://${name}${apiPrefix}`

@@ -31,7 +31,7 @@ it('row 21: a client generated from the OpenAPI document calls every operation f
     axiosConfigDefaults: { baseURL: api, proxy: false },
   })
   const client = await generated.init()
-  // These need a mail server or a cancelled event, so shop.etcd.test.ts covers them.
+  // These operations need a mail server or a cancelled event, so shop.etcd.test.ts covers them.
   const called = new Set(['mailOrder', 'createRefund', 'giveUpTickets'])
   const as =
     (task: ApiTask) =>

@@ -50,7 +50,7 @@ const calls = (operations: ApiOperation[]) =>
     }),
   )
 
-/** The API's documentation page. @param address the URL at which the reader reached the API, such as `http://…/api/v1` */
+/** The API's documentation page. @param address the API's URL as the reader sees it, such as `http://…/api/v1` */
 export const apiPage = (address: string): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">

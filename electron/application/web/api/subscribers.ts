@@ -26,7 +26,7 @@ function eventOf({ pathname, searchParams }: URL): string {
   return eventId
 }
 
-/** The WebSockets that subscribe to an event. Subscribers only receive messages. */
+/** Serves the WebSockets that subscribe to an event. Subscribers receive messages but never send any. */
 export function serveSubscribers(api: Api, replica: Replica) {
   const server = new WebSocketServer({ noServer: true, maxPayload: 1_000 })
   const stopPinging = keepAlive(server, pingEveryMs)
@@ -69,7 +69,7 @@ export function serveSubscribers(api: Api, replica: Replica) {
         if (key.task === 'other') throw apiError('KEY_NOT_FOR_THIS', { tasks: apiTasks })
         const eventId = eventOf(arrival.url)
         await replica.open([eventId])
-        // Throws for an unknown event, while it is still possible to send an HTTP response.
+        // If the event is unknown, this throws while it is still possible to send an HTTP response.
         api.channels.of(eventId)
         const after = arrival.url.searchParams.get('after') ?? undefined
         server.handleUpgrade(request, socket, head, connected => subscribe(connected, key, eventId, after))

@@ -24,7 +24,7 @@ const seats = (...slots: number[]) => ({
 })
 const sale = (slot: number) => ({ ...seats(slot), payments: [{ method: 'card', amountMinor: 40_00 }] })
 
-/** A key for selling, and an API client that uses it at each till. */
+/** Creates an API key for selling, and a client for each till that uses the key. */
 async function shop(name: string, perMinute?: number) {
   const key = await makeKey(venue.till.admin, 'sell', name, perMinute)
   const [here, there] = [programAt(venue.till.api, key), programAt(second.api, key)]
@@ -137,7 +137,7 @@ describe('a hold', () => {
   it('is not extended when another till refuses its order', async () => {
     const { here, there } = await shop('Stays')
     const { holdId, until } = (await here('POST /holds', seats(14))).body
-    // The delay is deliberate: a restarted hold would expire this much later.
+    // The delay is deliberate: if the hold's timer were restarted, the hold would expire this much later.
     await pause(1_000)
     const tooLittle = { holdId, payments: [{ method: 'card', amountMinor: 1 }] }
     expect((await there('POST /orders', tooLittle)).status).toBeGreaterThanOrEqual(400)

@@ -11,7 +11,7 @@ export interface WebAccessGuard {
   toFiles(headers: IncomingHttpHeaders): Denial | undefined
   /** Checks a request for a WebSocket, which has all the permissions of the signed-in user. */
   toSocket(headers: IncomingHttpHeaders, token: string | null): Denial | undefined
-  /** Responds to a page's challenge by proving that this host has the token, without revealing it. */
+  /** Responds to a page's challenge with proof that this host has the token. The proof does not reveal the token. */
   proofFor(headers: IncomingHttpHeaders): string | undefined
 }
 

@@ -1,7 +1,7 @@
 import type { WebSocket, WebSocketServer } from 'ws'
 
 /**
- * Closes every socket that did not answer the last ping, for example because its computer went to sleep.
+ * Closes every socket that did not answer the last ping, for example because the client's computer went to sleep.
  * @returns a function that stops the pings
  */
 export function keepAlive(sockets: WebSocketServer, everyMs: number): () => void {

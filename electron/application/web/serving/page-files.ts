@@ -22,7 +22,7 @@ export interface PageFile {
   read(): Promise<Buffer>
 }
 
-/** The built page's files, by URL path: `/`, `/index.html` and `/assets/…`. */
+/** The built page's files, keyed by URL path: `/`, `/index.html` and `/assets/…`. */
 export interface PageFiles {
   get(address: string): PageFile | undefined | Promise<PageFile | undefined>
 }
@@ -33,8 +33,8 @@ export class PageMissing extends Error {
 }
 
 /**
- * Gives access to the page's files in `folder`. Only listed files are returned, so no path can escape the folder. An
- * unknown path refreshes the list, because a new build has different file names.
+ * Gives access to the page's files in `folder`. Only listed files are returned, so no path can escape the folder. A
+ * request for an unknown path refreshes the list, because a new build has different file names.
  *
  * @throws PageMissing if the page has not been built
  */
@@ -49,7 +49,7 @@ export async function pageFiles(folder: string): Promise<PageFiles> {
   }
 }
 
-/** The same files for the kiosk, with its own page in place of the staff page. */
+/** The same files, but with the kiosk's page in place of the staff page. */
 export const forAudience = (files: PageFiles): PageFiles => ({
   get: address => files.get(address === '/' || address === '/index.html' ? `/${audiencePage}` : address),
 })

@@ -1,6 +1,6 @@
 /**
- * The content security policy for both hosts. The page may load only its own files, with no inline scripts or styles,
- * frames, forms or other servers. `connect-src 'self'` covers the browser host's WebSocket.
+ * The content security policy for both hosts. The page is allowed to load only its own files. Inline scripts and styles,
+ * frames, forms and other servers are blocked. `connect-src 'self'` covers the browser host's WebSocket.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",

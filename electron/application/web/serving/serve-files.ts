@@ -5,7 +5,7 @@ import type { WebAccessGuard } from './access'
 import type { PageFiles } from './page-files'
 import { SECURITY_HEADERS } from './security-headers'
 
-/** Serves the page's files, and nothing else. If the page sends a challenge, adds the proof that this is its till. */
+/** Serves the page's files and nothing else. If the page sends a challenge, the response proves that this is the page's till. */
 export function serveFiles(files: PageFiles, access: WebAccessGuard, log: Log): RequestListener {
   return async (request, response) => {
     const { status, headers, body } = await answer(request)
@@ -52,7 +52,7 @@ interface FileResponse {
   body: Buffer
 }
 
-/** The response while a build has removed the old files and not yet written the new ones. The browser retries. */
+/** Sent when a build has removed the old files but has not yet written the new ones. The browser then retries. */
 const beingReplaced: FileResponse = {
   status: 503,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', refresh: '1' },

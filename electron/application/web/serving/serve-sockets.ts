@@ -24,7 +24,7 @@ export function serveSockets(
       return refuse(socket, 403)
     }
     sockets.handleUpgrade(request, socket, head, connected => {
-      // For example, a message is too large. ws closes the socket itself.
+      // After an error, such as a message that is too large, ws closes the socket itself.
       connected.on('error', error => {
         log.warn({ 'event.action': 'page-connection-failed', err: error }, 'a page’s connection failed')
       })

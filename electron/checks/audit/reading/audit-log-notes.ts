@@ -46,7 +46,7 @@ function noteDeed(key: string, record: AuditedAction, facts: Facts): void {
   if (isAction(action, 'pin-last-try')) facts.pinsLastTried.add(subject)
 }
 
-/** Collects facts from the records that accompany a sale and must agree with it. */
+/** Collects facts from the records that are written with a sale and must agree with it. */
 export const auditLogNotes: NamedNote[] = [
   noteOf(keyspace.ledger, ({ parts: [terminalId = ''], value }, { facts }) => {
     const { lastOrder, lastReceipt, lastInvoice = 0, lastAudit, auditHash } = value
@@ -54,7 +54,7 @@ export const auditLogNotes: NamedNote[] = [
     if (value.shift) facts.drawers.trays.set(terminalId, markText(value.shift))
   }),
 
-  // Keys arrive in record number order.
+  // The keys arrive sorted by record number.
   noteOf(keyspace.audit, function* (record, { facts, shared }) {
     const { key, parts, value, createRevision } = record
     const terminalId = shared(parts[0] ?? '')

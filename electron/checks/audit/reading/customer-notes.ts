@@ -2,7 +2,7 @@ import { noName } from '#shared/customers/profile'
 import { keyspace, type User } from '../../../data/keyspace'
 import type { Facts } from './facts'
 
-/** Collects a customer's links, and whether an erasure left any data behind. */
+/** Collects a customer's links, and notes whether an erasure left any data behind. */
 export function noteCustomer(from: string, user: User, facts: Facts): void {
   const { household = [], doubles = [], mergedInto, erasedAt } = user
   const link = (kind: string, backKind: string, username: string) => {

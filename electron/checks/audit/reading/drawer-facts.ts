@@ -2,7 +2,7 @@ import type { Settlement as StoredSettlement } from '#shared/drawers/settlement'
 import type { Stint } from '#shared/drawers/shift'
 import type { Signature } from '#shared/signing/signing'
 
-/** Amounts by name. Any amount that one key adds must be cancelled out by another. */
+/** Amounts keyed by name. Any amount that one etcd key adds must be cancelled out by another key. */
 export type AuditTotals = Record<string, number>
 
 /** An open or closed shift, with the key that stores it. */
@@ -32,7 +32,7 @@ interface AuditSettlement {
 interface SigningFacts {
   /** The number of the audit record that first configured a terminal's signing device. */
   since: Map<string, number>
-  /** The receipts and Z reports issued since then, indexed by the key of their signature. */
+  /** The receipts and Z reports issued since the device was configured, indexed by their signature's key. */
   papers: Map<string, { record: number; hash: string }>
   signatures: (Signature & { key: string; terminalId: string })[]
   lastCounters: Map<string, number>
@@ -41,28 +41,31 @@ interface SigningFacts {
 /** The facts that the rules need about drawers, shifts and postings. */
 export interface DrawerFacts {
   last: { lastShift: number; lastMovement: number; lastZ: number; zHash: string }
-  /** The numbers that audit records skip after a restore. `of` is, for example, `lastZ` or a settlement's number. */
+  /**
+   * The numbers that were skipped after a restore, according to the audit records. `of` names the sequence, such as
+   * `lastZ` or a settlement's number.
+   */
   skipped: { of: string; from: number; to: number }[]
   shifts: AuditShift[]
   zReports: ZReport[]
-  /** `text` is the expected content of the movement's audit record, if it has its own. `toPromoter` has the form `-500 EUR`. */
+  /** `text` is the expected content of the movement's own audit record, if there is one. `toPromoter` has the form `-500 EUR`. */
   movements: { key: string; number: number; text: string | undefined; toPromoter: string | undefined }[]
   /** The shift in each terminal's `ledger:` key, formatted by `markText` and indexed by terminal. */
   trays: Map<string, string>
-  /** The running total of each terminal's last posting, by terminal and currency. */
+  /** The running total in each terminal's last posting, keyed by terminal and currency. */
   running: Map<string, number>
-  /** The numbers of the audit records with a posting, by shift and terminal. */
+  /** The numbers of the audit records that have a posting, keyed by shift and terminal. */
   postedIn: Map<number, Map<string, number[]>>
-  /** For each shift, its postings and movements minus its Z report. */
+  /** For each shift, the sum of its postings and movements minus the amounts in its Z report. */
   shiftSums: Map<number, AuditTotals>
-  /** For each order key, its postings minus its money. `null` means that one of its steps may have no posting. */
+  /** For each order key, the sum of the postings minus the order's own amounts. `null` if a step might lack a posting. */
   orderSums: Map<string, AuditTotals | null>
-  /** The movements and Z report hashes recorded in the audit trail. */
+  /** The movements and the Z report hashes that appear in the audit trail. */
   movementRecords: { key: string; number: number | undefined; text: string }[]
   closedHashes: Set<string>
   /** In key order. */
   settlements: AuditSettlement[]
-  /** The key of the audit record that closed each settlement, by settlement hash. */
+  /** The key of the audit record that closed each settlement, indexed by settlement hash. */
   settlementRecords: Map<string, string>
   signing: SigningFacts
 }

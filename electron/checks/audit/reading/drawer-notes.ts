@@ -22,7 +22,7 @@ export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): 
   const closed = detailOf(record, 'shift-closed')
   if (closed?.hash) facts.closedHashes.add(closed.hash)
   if (subject.startsWith(keyspace.order.prefix())) {
-    // Releases that did not record a version wrote no postings, and a recovered sale's postings were lost.
+    // Releases that did not record their version wrote no postings either. A recovered sale has lost its postings.
     if (!version || isAction(action, 'brought-back')) facts.orderSums.set(subject, null)
     else addTo(facts.orderSums, subject, 1, posting ? moneyPosted(posting) : [])
   }
@@ -98,7 +98,7 @@ export const drawerNotes: NamedNote[] = [
 
   noteOf(keyspace.movement, ({ key, value }, { facts: { drawers } }) => {
     const { number, kind, currency, from, to } = value
-    // Movements that the till adds automatically are covered by the opening and closing records.
+    // Automatic movements have no audit record of their own. The opening and closing records cover them.
     const isRecorded = !['float', 'takings', 'other'].includes(kind)
     const text = isRecorded ? movementText({ ...value, from: from?.number, to: to?.number }) : undefined
     const toPromoter = kind === 'promoter' ? `${from ? '' : '-'}${value.amountMinor} ${currency}` : undefined

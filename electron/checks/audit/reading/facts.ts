@@ -20,7 +20,7 @@ export type AuditClaim = AuditPlace & { leaseId: string | undefined; createRevis
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
 
-/** A basket or an order. `keeps` lists the lines whose places it currently owns, and their claims are in `claimState`. */
+/** A basket or an order. `keeps` lists the lines whose places it currently owns. `claimState` is the state of their claims. */
 export interface AuditClaimOwner {
   key: string
   /** The approver and reason for each line whose price was changed manually. */
@@ -47,7 +47,7 @@ export interface AuditOrder extends AuditClaimOwner {
   terminalId: string
   buyer: string | undefined
   isListedWithoutEvent?: boolean | undefined
-  /** Whether it has imported prices, which need not appear in any price list. */
+  /** Whether the order has imported prices, which do not have to appear in any price list. */
   hasOldPrices?: boolean
   startedAt: string
   totalMinor: number
@@ -58,7 +58,7 @@ export interface AuditOrder extends AuditClaimOwner {
   keptMinor: number
   /** All lines of the order, including those whose places it no longer owns. */
   lines: readonly AuditTicketLine[]
-  /** Receipt numbers: each appears once for the payments, and once for each refund that carries it. */
+  /** The receipt numbers. Each is listed once for the payments, and once for each refund that uses it. */
   receipts: readonly string[]
   /** The number of the order's invoice, whether or not it has been paid. */
   invoice: string | undefined
@@ -67,7 +67,7 @@ export interface AuditOrder extends AuditClaimOwner {
   operations: readonly string[]
   /** The vouchers that the order used. */
   vouchers: readonly string[]
-  /** An amount is negative if the gift card was credited. */
+  /** Payments by gift card. A negative amount means that the card was credited. */
   giftPayments: readonly { code: string; amountMinor: number }[]
 }
 
@@ -98,8 +98,8 @@ export interface IssuedNumbers {
 }
 
 /**
- * The `audit` record of a sale, or the `lost` record that replaces it for a recovered sale. `total` is unchecked,
- * because a record's detail has no schema.
+ * A sale's `audit` record or, for a recovered sale, the `lost` record that replaces it. `total` is not validated, because
+ * a record's detail has no schema.
  */
 export interface SaleRecord {
   key: string
@@ -108,22 +108,22 @@ export interface SaleRecord {
 }
 
 /**
- * Only the facts that the rules need about a keyspace at one revision, so that a million keys fit in memory. Maps are
- * indexed by etcd key unless noted.
+ * The facts that the rules need about a keyspace at one revision. Nothing else is kept, so that a million keys fit in
+ * memory. Maps are indexed by etcd key unless noted otherwise.
  */
 export interface Facts {
-  /** The currency of each event, by its id. */
+  /** The currency of each event, keyed by event id. */
   events: Map<string, string>
   areas: Map<string, AuditArea>
   /** The zone of each seat, and the seats that each wheelchair space replaces. Both are indexed by slot. */
   sections: Map<string, { version: number; zones: Map<number, string>; insteadOf: Map<number, number[]> }>
-  /** The key of the plan that an event is sold on, by the event's key. */
+  /** Maps each event's key to the key of its seating plan. */
   eventPlans: Map<string, string>
   /** The ids of events whose customers are still being moved to a new plan. */
   moving: Set<string>
-  /** The key of the block that a move reserves for a customer, by the key of the customer's existing claim. */
+  /** Maps the key of a customer's existing claim to the key of the block that a move has reserved for them. */
   keptSeats: Map<string, string>
-  /** The revision of each event's last move to another plan, by the event's key. */
+  /** The revision at which each event last moved to another plan, indexed by the event's key. */
   movedAt: Map<string, number>
   /** The ids of the sections in each version of a layout. */
   plans: Map<string, { isDraft: boolean; sectionIds: string[] }>
@@ -132,11 +132,11 @@ export interface Facts {
     { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
   >
   claims: Map<string, AuditClaim>
-  /** The numbers of held, reserved, sold and blocked places, by area key. */
+  /** The numbers of held, reserved, sold and blocked places, indexed by area key. */
   taken: Map<string, [number, number, number, number]>
   /** The state that the terminals show at the same revision, if they were queried. */
   shown: readonly StoredShown[]
-  /** In epoch milliseconds, by event. */
+  /** Start times in epoch milliseconds, keyed by event. */
   eventStarts: Map<string, number>
   baskets: Map<string, AuditBasket>
   orders: Map<string, AuditOrder>
@@ -144,14 +144,14 @@ export interface Facts {
   tombstones: Set<string>
   /** The keys of lost sales that are still unresolved. */
   undecided: Set<string>
-  /** Used to find issues left unresolved by a restore. `cash` is the orders' cash, by shift and currency. */
+  /** Used to find issues that a restore left unresolved. `cash` is the cash in the orders, keyed by shift and currency. */
   restore: {
     tills: StoredTerminal[]
     sales: string[]
     conflicts: number
     cash: Map<string, { shift: ShiftMark; currency: string; amountMinor: number }>
   }
-  /** By terminal. */
+  /** Keyed by terminal. */
   allSequences: Map<
     string,
     { lastOrder: number; lastReceipt: number; lastInvoice: number; lastAudit: number; auditHash: string }
@@ -159,31 +159,31 @@ export interface Facts {
   evidence: Evidence
   /** Where each terminal's chain of audit records ends. */
   chains: Map<string, ChainEnd>
-  /** By the key of the order that was sold. */
+  /** Indexed by the key of the order that was sold. */
   sales: Map<string, SaleRecord[]>
   /** The record that issued each number, and that record's subject. Indexed by printed number, such as `T01-R000003`. */
   numberRecords: Map<string, { key: string; subject: string }>
   /** For each terminal, the numbers that it skipped after a restore because they had already been printed. */
   skipped: Map<string, Skipped[]>
-  /** Records of steps on orders, by key. */
+  /** The audit records of steps on orders, indexed by key. */
   steps: Map<string, { subject: string; action: string; operationId: string }>
   /** From the audit records: manual price changes (as `byHandText`), and three sets of user keys. */
   pricedByHand: Set<string>
   pinsSet: Set<string>
   pinsLastTried: Set<string>
-  /** The hash of each closed month's lines, by month key, and the audit records that closed a month. */
+  /** The hash of each closed month's lines (indexed by the month's key), and the audit records that closed the months. */
   months: Map<string, string | undefined>
   monthRecords: { key: string; subject: string; hash: string | undefined }[]
   customersMade: Set<string>
-  /** The price types that have been removed from each ticket type, by ticket type key. */
+  /** The price types that have been removed from each ticket type, indexed by the ticket type's key. */
   pricesRemoved: Map<string, string[]>
-  /** By key. Includes only users with an email address, a PIN or failed PIN attempts. */
+  /** Includes only users who have an email address, a PIN or failed PIN attempts. */
   users: Map<string, AuditUser>
   /** The owner of each email address. */
   addresses: Map<string, string>
   /** The outbox keys that should exist, each with its message's key, and the outbox keys actually found. */
   outbox: { needed: Map<string, string>; found: Set<string> }
-  /** Each end of a household or merge link, with the key of its user and the key of the user it points to. */
+  /** One entry for each end of a household or merge link, with the keys of the users that it points from and to. */
   links: Map<string, { from: string; to: string; back: string }>
   /** The keys of erased customers that still have personal data. */
   halfErased: string[]
@@ -191,15 +191,15 @@ export interface Facts {
   keptInvoices: Map<string, string>
   /** The content of each purchase, formatted by `purchaseText`. */
   purchases: Map<string, string>
-  /** The id of the order offered to each waiting-list entry, by entry key. */
+  /** Maps each waiting-list entry's key to the id of the order that it was offered. */
   offers: Map<string, string>
   /** The ids of the orders that kiosks have passed to the counter. */
   leftOrders: string[]
   /** The keys of the blocks that places were taken from, each with its event's id. */
   lent: Map<string, string>
-  /** The id of the order that each envelope or manual ticket refers to, by key. */
+  /** Maps the key of each envelope or manual ticket to the id of its order. */
   papers: Map<string, string>
-  /** By code. */
+  /** Keyed by code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
   gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
   /** The gift cards that were sold in paid orders and not refunded. */
@@ -311,7 +311,7 @@ export function zoneAt(facts: Facts, area: AuditArea, slot: number): string | un
   return area.kind === 'seated' ? facts.sections.get(area.sectionKey)?.zones.get(slot) : undefined
 }
 
-/** The order details that a purchase must match, in a comparable form. */
+/** Formats the order details that a purchase must match, so that the two can be compared. */
 export function purchaseText(summary: {
   number: string
   status: string

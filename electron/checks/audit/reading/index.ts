@@ -26,7 +26,7 @@ const notes = new Map([
 
 /**
  * Reads values into `facts` one at a time, in key order.
- * @returns a function that takes the next value and yields the violations detectable from that value alone
+ * @returns a function that takes the next value and yields any violations that this value reveals on its own
  */
 export function readingInto(facts: Facts): (kv: KeyValue) => Iterable<AuditViolation> {
   const book = createNotebook(facts)

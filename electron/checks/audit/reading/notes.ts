@@ -3,7 +3,10 @@ import type { AuditViolation } from '../rule'
 import type { Facts } from './facts'
 import type { DecodedRecord } from './read'
 
-/** The context passed to a `Note`: the facts so far, and `shared`, which interns strings that recur in thousands of keys. */
+/**
+ * The context passed to a `FactCollector`: the facts so far, and `shared`, which interns strings that recur in thousands
+ * of keys.
+ */
 export interface Notebook {
   facts: Facts
   shared(text: string): string
@@ -15,7 +18,7 @@ type FactCollector<Value> = (
   book: Notebook,
 ) => Iterable<AuditViolation> | undefined
 
-/** A `Note` paired with the name of the kind it handles. */
+/** A `FactCollector` paired with the name of the key kind that it handles. */
 export type NamedNote = [kindName: string, note: FactCollector<unknown>]
 
 export function noteOf<Value>(

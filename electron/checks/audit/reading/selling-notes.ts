@@ -70,7 +70,7 @@ export const sellingNotes: NamedNote[] = [
         if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
       // Audit records are read before orders.
       const { orderSums } = book.facts.drawers
-      // For an order in an unknown state, only the release that wrote it can calculate its takings.
+      // If an order's status is unknown, only the release that wrote the order can calculate its takings.
       if (value.status === 'other') orderSums.delete(key)
       if (orderSums.has(key)) addTo(orderSums, key, -1, moneyOf(value))
     }
@@ -141,7 +141,7 @@ function orderOf({ key, value, createRevision }: DecodedRecord<StoredOrder>, boo
   }
 }
 
-/** A step may be missing its record only if it is followed by a recovery, whose own record is checked. */
+/** A step is allowed to lack its audit record only if a recovery follows it. The recovery's own record is checked. */
 function recordedSteps({ steps = [] }: StoredOrder) {
   const recovery = steps.findLastIndex(({ action }) => action === 'brought-back')
   return steps.filter(({ isRecordLost }, n) => !isRecordLost || n >= recovery)
@@ -159,7 +159,7 @@ const byHandOf = (lines: readonly TicketLine[]) =>
     repriced ? [{ approvedBy: repriced.approvedBy, reason: repriced.reason }] : [],
   )
 
-/** The lines whose places were not refunded. A place bought again after its refund is included. */
+/** The lines whose places were not refunded. This includes a place that was refunded and then bought again. */
 function withoutReturned(lines: AuditTicketLine[], refunds: StoredOrder['refunds']): AuditTicketLine[] {
   if (refunds.length === 0) return lines
   const nameOf = ({ eventId, areaId, slot }: Pick<AuditTicketLine, 'eventId' | 'areaId' | 'slot'>) =>
@@ -180,8 +180,8 @@ function receiptsOf(moved: readonly { receipt?: string | undefined }[]): string[
 }
 
 /**
- * Amounts debited from gift cards, with credits negative. When combined with a card terminal payment, a gift card is
- * debited as that payment begins, so pending amounts are included.
+ * The amounts debited from gift cards. Credits are negative. Pending amounts are included, because a gift card that is
+ * combined with a card terminal payment is debited as soon as that payment begins.
  */
 function giftPaymentsOf({ payments, refunds }: StoredOrder): AuditOrder['giftPayments'] {
   const taken = payments.filter(

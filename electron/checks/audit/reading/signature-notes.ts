@@ -4,7 +4,7 @@ import { type AuditRecord, keyspace } from '../../../data/keyspace'
 import type { DrawerFacts } from './drawer-facts'
 import { type NamedNote, noteOf } from './notes'
 
-/** Collects a till's receipts and Z reports from the moment it first got a signing device. */
+/** Collects the receipts and Z reports that a till has issued since it first got a signing device. */
 export function notePaper(record: AuditRecord, { signing }: DrawerFacts): void {
   const { terminalId, n, posting } = record
   if (detailOf(record, 'signing-device-set') && !signing.since.has(terminalId))

@@ -4,7 +4,7 @@ import { isElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { AuditTotals } from './drawer-facts'
 
-/* Figures as lists of named amounts, so that any two can be compared by subtracting. */
+/* Figures as a list of named amounts, so that two sets of figures can be compared by subtraction. */
 
 export type NamedAmounts = Iterable<[name: string, amount: number]>
 
@@ -66,7 +66,7 @@ const plainFigures = [
   'reprints',
 ] as const
 
-/** The amounts in a Z report section. Its float appears in no posting or movement. */
+/** The amounts in a Z report section. The section's float does not appear in any posting or movement. */
 export function* amountsReported(section: ShiftReportSection, floatMinor: number): NamedAmounts {
   const { currency, sellers, movements, expectedMinor = 0 } = section
   yield* amountsIn(section)
@@ -75,14 +75,17 @@ export function* amountsReported(section: ShiftReportSection, floatMinor: number
   yield [`${currency} expected`, expectedMinor - floatMinor]
 }
 
-/** An order's money according to a posting. */
+/** The amounts that a posting records for an order. */
 export function* moneyPosted(posting: PostingFigures): NamedAmounts {
   for (const { method, amountMinor } of posting.money) yield [method, amountMinor]
   yield ['rounding', posting.roundingMinor]
   yield ['turnover', turnoverOf(posting)]
 }
 
-/** The same amounts according to the order. The venue still holds a charge awaiting refund, but it pays for nothing. */
+/**
+ * Like `moneyPosted`, but calculated from the order. A charge that awaits a refund is still held by the venue, but does
+ * not pay for anything.
+ */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): NamedAmounts {
   const payments = every.filter(payment => !isElsewhere(payment))
   // A refund that the customer donated stays in the drawer and in the turnover.
@@ -98,7 +101,7 @@ export function* moneyOf({ status, payments: every, refunds: all }: Order): Name
     yield [method, -amountMinor - roundingMinor]
     yield ['rounding', -roundingMinor]
   }
-  // A deposit taken by the previous system becomes turnover in this one.
+  // A deposit taken by the venue's previous system counts as turnover in this system.
   const used = every.filter(
     payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)),
   )

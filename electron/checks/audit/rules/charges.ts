@@ -62,5 +62,5 @@ function shared(amount: bigint, costs: readonly bigint[]): bigint[] {
   return parts
 }
 
-/** Checked for each order as it is read. */
+/** The rules checked for each order as it is read. */
 export const chargeRules = [orderCharges]

@@ -3,10 +3,10 @@ import { keyspace } from '../../../data/keyspace'
 import type { Facts } from '../reading/facts'
 import type { AuditRule } from '../rule'
 
-/** The states in which an order counts as a use of its voucher. A released order, or one without tickets, no longer does. */
+/** The states in which an order counts as a use of its voucher. Released orders and orders without tickets do not count. */
 const using = new Set(['paying', 'reserved', 'sold'])
 
-/** The amount that orders took from one code, and the keys of those orders. */
+/** The amount that orders have redeemed from one code, and the keys of those orders. */
 type CodeRedemptions = { keys: string[]; minor: number }
 
 function take(taken: Map<string, CodeRedemptions>, code: string, key: string, minor: number): void {

@@ -40,7 +40,7 @@ const zHash: AuditRule<DecodedRecord<Closing>> = {
   },
 }
 
-/** Checked for each Z report as it is read. */
+/** The rules checked for each Z report as it is read. */
 export const closingRules = [zHash]
 
 const zChain: AuditRule<Facts> = {
@@ -52,7 +52,7 @@ const zChain: AuditRule<Facts> = {
       const before = hashes.get(from - 1)
       if (before !== undefined) hashes.set(to, before)
     }
-    // A missing report is a gap in the numbers, which another rule reports.
+    // A missing Z report leaves a gap in the numbers, which another rule detects.
     const seals = (hash: string, z: number) => hash === (hashes.get(z) ?? hash)
     for (const { key, z, hash, previousHash } of zReports) {
       if (!seals(previousHash, z - 1)) yield { keys: [key], detail: coded.finding.zUnsealed() }

@@ -14,5 +14,5 @@ const scanOnce: AuditRule<AuditDoorEntry> = {
   },
 }
 
-/** Checked for each entry as it is read. */
+/** The rules checked for each entry as it is read. */
 export const entryRules = [scanOnce]

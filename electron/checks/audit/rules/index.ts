@@ -25,13 +25,13 @@ import { offerOrder } from './waiting'
 
 export { closingRules, rawRules, valueRules }
 
-/** Checked for each audit record as it is read. */
+/** The rules checked for each audit record as it is read. */
 export const linkRules = [...chainRules, ...postingLinkRules]
 
-/** Checked for each order as it is read. */
+/** The rules checked for each order as it is read. */
 export const orderRules = [...moneyRules, ...chargeRules, ...numberFormRules]
 
-/** Checked after everything is read. */
+/** The rules checked after everything has been read. */
 export const keyspaceRules = [
   ...venueRules,
   ...placeRules,
@@ -58,7 +58,7 @@ export const keyspaceRules = [
   terminalCounts,
 ]
 
-/** The English description of each rule, by name. */
+/** The English description of each rule, keyed by name. */
 export const sentences: ReadonlyMap<string, string> = new Map(
   [rawRules, valueRules, orderRules, linkRules, closingRules, entryRules, keyspaceRules].flatMap(rules =>
     rules.map(({ name }): [string, string] => [name, englishOf(coded.rule[name]())]),

@@ -9,7 +9,7 @@ const basketLease: AuditRule<Facts> = {
       for (const line of keeps) {
         const claimKey = claimKeyOf(line)
         const claim = claims.get(claimKey)
-        // Other rules report claims with a different owner and keys without a lease.
+        // Skip claims that have a different owner and keys that have no lease. Other rules report them.
         if (claim?.state !== 'hold' || claim.owner !== key) continue
         if (claim.leaseId === undefined || leaseId === undefined || claim.leaseId === leaseId) continue
         yield { keys: [claimKey, key], detail: coded.finding.otherLease(claim.leaseId, leaseId) }

@@ -76,7 +76,7 @@ const cardWaits: AuditRule<DecodedRecord<Order>> = {
   },
 }
 
-/** Checked for each order as it is read. */
+/** The rules checked for each order as it is read. */
 export const moneyRules = [orderTotal, orderPaid, cashTendered, cardWaits]
 
 export const oneCurrency: AuditRule<Facts> = {

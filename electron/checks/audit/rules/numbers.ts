@@ -54,7 +54,7 @@ const receiptGiven: AuditRule<DecodedRecord<Order>> = {
   },
 }
 
-/** Checked for each order as it is read. */
+/** The rules checked for each order as it is read. */
 export const numberFormRules = [orderNumber, invoiceNumber, reservationEnd, receiptGiven]
 
 const orderNumbers: AuditRule<Facts> = {
@@ -91,7 +91,7 @@ export const numberRules = [orderNumbers, receiptNumbers, invoiceNumbers]
 
 type AuditedSequences = Facts['allSequences'] extends Map<string, infer Value> ? Value : never
 
-/** A number with its order's key. If there is no key, it represents the skipped numbers from `from` to `n`. */
+/** An issued number and its order's key. An entry without a key represents the skipped range `from`…`n`. */
 interface IssuedNumberRange {
   from: number
   n: number
@@ -127,7 +127,7 @@ class Numbers {
   }
 }
 
-/** Finds where `given` (sorted ascending) deviates from 1, 2, 3… `last`. `lastKey` is the key that stores `last`. */
+/** Finds where `given`, in ascending order, deviates from the sequence 1, 2, 3… `last`. The key `lastKey` stores `last`. */
 export function* gapsIn(
   given: readonly IssuedNumberRange[],
   last: number,

@@ -21,7 +21,7 @@ const emailAddress: AuditRule<Facts> = {
   },
 }
 
-/** This many wrong PINs in a row lock the PIN. */
+/** A PIN is locked after this many wrong attempts in a row. */
 const wrongPinsAtMost = 5
 
 const pinTrail: AuditRule<Facts> = {

@@ -7,16 +7,16 @@ import type { AuditRule } from '../rule'
 const areaOf = (facts: Facts, { eventId, areaId }: AuditClaim): AuditArea | undefined =>
   facts.areas.get(keyspace.area.key(eventId, areaId))
 
-/** All claims except those of customers who have another seat reserved by an unfinished move. */
+/** All claims, except those of customers for whom an unfinished move has reserved another seat. */
 function* settledClaims(facts: Facts): Generator<[key: string, claim: AuditClaim]> {
   for (const [key, claim] of facts.claims) if (!isLeaving(facts, key, claim)) yield [key, claim]
 }
 
-/** A ticket keeps its type and price when a move changes its seat's zone or gives it a seat in another zone. */
+/** A ticket keeps its type and price even if a move rezones its seat or assigns a seat in another zone. */
 const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: AuditClaim) =>
   createRevision <= (movedAt.get(keyspace.event.key(eventId)) ?? 0)
 
-/** A lost sale may have been made on a different plan from the one it was recovered onto. */
+/** A lost sale may have been made on one seating plan and recovered onto another. */
 const isBroughtBack = ({ orders }: Facts, owner: string) =>
   orders.get(owner)?.steps.some(({ action }) => isAction(action, 'brought-back')) ?? false
 
@@ -101,7 +101,7 @@ const keptSeat: AuditRule<Facts> = {
   },
 }
 
-/** Whether the section exists in the version that the area refers to. Otherwise its seats cannot be checked. */
+/** Whether the section exists in the version that the area refers to. If it does not, the seats cannot be checked. */
 function knowsSeats(facts: Facts, area: AuditArea & { kind: 'seated' }): boolean {
   return facts.sections.get(area.sectionKey)?.version === area.sectionVersion
 }
@@ -115,7 +115,7 @@ function sells(
   if (area.kind === 'general-admission') return type.areaId === area.areaId
   if (!knowsSeats(facts, area)) return true
   const zone = zoneAt(facts, area, slot)
-  // `claim-place` reports a seat that does not exist.
+  // If the seat does not exist, the `claim-place` rule reports it.
   return zone === undefined || type.zones.includes(zone)
 }
 

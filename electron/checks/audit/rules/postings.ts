@@ -28,7 +28,7 @@ const runningTotal: AuditRule<AuditTrailLink> = {
   },
 }
 
-/** Checked for each audit record as it is read. */
+/** The rules checked for each audit record as it is read. */
 export const postingLinkRules = [postingBalance, runningTotal]
 
 const postingStint: AuditRule<Facts> = {

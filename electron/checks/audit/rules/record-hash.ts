@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 
 /**
- * The expected hash of an audit record. It is the hex SHA-256 of the record's JSON without `v`, `hash` or spaces, with
- * each object's keys sorted by UTF-16 code unit. It is computed from the stored text, and shares no code with the writer.
+ * The expected hash of an audit record: the hex SHA-256 of the record's JSON without `v`, `hash` or spaces, and with each
+ * object's keys sorted by UTF-16 code unit. This function works from the stored text and shares no code with the writer.
  * @param unsealed additional fields to exclude, for a Z report
  */
 export function recordHash(text: string, unsealed: readonly string[] = []): string {

@@ -49,7 +49,7 @@ const addsUp = ({ lines, netMinor, shareMinor, costs, costsMinor, dueMinor }: Se
   (!costs || costsMinor === total(costs, cost => cost.amountMinor)) &&
   dueMinor === shareMinor - costsMinor
 
-/** @param papers a settlement and its supplements up to `last`, whose combined totals must match the first one's terms */
+/** @param papers a settlement and its supplements up to `last`; their combined totals must match the original terms */
 function followsTerms(last: Settlement, papers: readonly Settlement[]): boolean {
   const { shareBasisPoints, guaranteeMinor, commissionBasisPoints, royaltyBasisPoints } = papers[0] ?? last
   const part = (minor: number, basisPoints = 0) => Math.round((minor * basisPoints) / 10_000)

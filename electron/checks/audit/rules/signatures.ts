@@ -9,7 +9,7 @@ const signaturePaper: AuditRule<Facts> = {
   name: 'signature-paper',
   *findings({ drawers: { signing } }) {
     for (const { key, terminalId, record, hash } of signing.signatures) {
-      // A sale made while the device is being enabled may also be signed.
+      // A sale may also have a signature if it was made while the device was being enabled.
       if (record < (signing.since.get(terminalId) ?? 0)) continue
       const paper = signing.papers.get(key)
       if (paper?.record !== record || paper.hash !== hash)

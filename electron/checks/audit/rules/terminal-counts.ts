@@ -6,7 +6,7 @@ import type { AuditRule } from '../rule'
 const kinds = ['held', 'reserved', 'sold', 'blocked'] as const
 const nothing = [0, 0, 0, 0] as const
 
-/** Checked only if the terminals were queried. */
+/** This rule is checked only if the terminals were queried. */
 export const terminalCounts: AuditRule<Facts> = {
   name: 'terminal-counts',
   *findings({ taken, shown, eventStarts }) {
@@ -17,7 +17,7 @@ export const terminalCounts: AuditRule<Facts> = {
         const [eventId = ''] = keyspace.area.parts(key) ?? []
         const isUnloaded =
           !areas[eventId] && (eventStarts.get(eventId) ?? Number.NaN) <= Date.parse(unloadedUntil)
-        // A till need not load a long-past event unless it has held or reserved places.
+        // A till does not have to load an event that ended long ago, unless the event has held or reserved places.
         if (isUnloaded && has[0] + has[1] === 0) continue
         const differing = kinds.flatMap((kind, at) =>
           shows[at] === has[at]

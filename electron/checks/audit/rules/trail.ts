@@ -59,12 +59,12 @@ const auditNumbers: AuditRule<AuditTrailLink> = {
   },
 }
 
-/** The last numbers issued when a record was written. */
+/** The last numbers that had been issued when a record was written. */
 export function givenBy({ numbers }: AuditRecord): IssuedNumbers {
   return { ...nothingGiven, ...numbers, invoice: numbers?.invoice ?? 0 }
 }
 
-/** Checked for each link as the records are read. */
+/** The rules checked for each link as the records are read. */
 export const chainRules = [auditChain, auditNumbers]
 
 const auditSequences: AuditRule<Facts> = {

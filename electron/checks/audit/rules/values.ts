@@ -24,7 +24,7 @@ const unreadableValue: AuditRule<Raw> = {
   },
 }
 
-/** Checked before a value is used. */
+/** The rules checked before a value is used. */
 export const rawRules = [unknownKey, unreadableValue]
 
 /** A readable value and its kind. */
@@ -75,5 +75,5 @@ const withoutLease: AuditRule<AggregateRecord> = {
   },
 }
 
-/** Checked for each value, whatever its kind. */
+/** The rules checked for each value, whatever its kind. */
 export const valueRules = [keyForm, keyAndValue, permanentOnLease, withoutLease]

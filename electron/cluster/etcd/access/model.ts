@@ -1,6 +1,6 @@
 /** A till's credentials for a cluster. Certificates and keys are PEM. */
 export interface Credentials {
-  /** The authorities trusted to sign the nodes' certificates. Default: those the computer trusts. */
+  /** The authorities trusted to sign the nodes' certificates. Default: the authorities that the computer trusts. */
   authority?: string | undefined
   /** This till's client certificate; `key` is its private key. */
   certificate?: string | undefined
@@ -18,7 +18,10 @@ export interface ClusterAccess {
   credentials?: Credentials | undefined
   /** For an invited till: every address and name ever known for the computer that runs the nodes. */
   hosts?: readonly string[] | undefined
-  /** If the venue's computers form the cluster, the subfolder of this computer's node agent, which has the current endpoints. */
+  /**
+   * The subfolder of this computer's node agent, which has the current endpoints. Set if the venue's computers form the
+   * cluster.
+   */
   keeper?: string | undefined
 }
 

@@ -267,7 +267,7 @@ describe('restoring', () => {
       let last = 0
       for (let n = 0; n < 100; n++) last = (await write(connection, `sold-${n}`)).revision
       expect(await restore()).toBeGreaterThan(last)
-      // Revisions that a till remembers from the first cluster no longer match anything.
+      // The revisions that a till remembers from the first cluster no longer match anything.
       await expect(connection.get('kept', { revision: last })).rejects.toMatchObject({ reason: 'compacted' })
       const kept = await connection.get('kept')
       const guarded = { compare: [unchanged('kept', kept?.modRevision ?? 0)], success: [put('kept', 'new')] }

@@ -4,8 +4,8 @@ import { open, readFile } from '../../../platform/os/file-system'
 import { logFolder, numbersIn, recordTypes, segmentName } from '../local/log-end'
 
 /**
- * Marks all entries of a stopped node's log as committed, so that the node applies them at its next start. A node learns
- * of a commit only with the next message, so the last confirmed sales are in its log without that mark.
+ * Marks all entries in a stopped node's log as committed, so that the node applies them at its next start. A node only
+ * learns of a commit from the next message, so the last confirmed sales are in its log but not yet marked as committed.
  * @param dataPath a copy of the node's `data-dir`, which must never join its cluster again
  * @returns the index of the last entry
  */
@@ -51,7 +51,7 @@ export async function commitLog(dataPath: string): Promise<number> {
   return index
 }
 
-/** Yields the records up to the first one torn by a power cut. Each checksum continues from the previous one. */
+/** Yields records until it reaches one that a power cut left incomplete. Each checksum continues from the previous one. */
 function* soundRecords(segment: Buffer) {
   for (let at = 0, sum = 0; at + 8 <= segment.length; ) {
     const length = segment.readUInt32LE(at)

@@ -2,7 +2,7 @@ import type { BackupProblem } from '#shared/backups/backups'
 import type { Message } from '#shared/base/message'
 import { coded, MessageError } from '#shared/languages/coded'
 
-/** Backup functions reject with this or with a `ClusterFailure`. The message is user-facing. */
+/** Backup functions reject with this error or with a `ClusterFailure`. The message is user-facing. */
 export class BackupFailure extends MessageError {
   override readonly name = 'BackupFailure'
   constructor(

@@ -47,7 +47,7 @@ export async function snapshotDatabase(dataPath: string, path: string): Promise<
   await appendFile(path, Buffer.from(await sha256Of(path), 'hex'))
 }
 
-/** Runs the node alone until its database has the entry at `index`. Without a leader, it serves only its metrics. */
+/** Runs the node alone until its database has the entry at `index`. The node has no leader, so it serves only metrics. */
 async function applyLog(home: string, index: number, { binary, log }: NodeCopyOptions): Promise<void> {
   const [client, peer, metrics = ''] = (await drawPorts(3)).map(port => `http://${loopback}:${port}`)
   const owner = await identifySelf()

@@ -21,12 +21,12 @@ import { checkSnapshot } from './snapshot-file'
 
 /**
  * The plan for replacing a data folder's cluster: the folder `etcd` moves to `aside`, and `ready` takes its place. All
- * three are sibling folders. The plan file exists until the new cluster answers, and until then everything can be
- * undone. The file is then renamed, and kept until the cluster has received `owed`.
+ * three are sibling folders. The plan file exists until the new cluster responds, and until then everything can be
+ * undone. The file is then renamed and kept until `owed` has been delivered to the cluster.
  */
 const plan = z.object({
   v: z.literal(1),
-  /** Only this process carries out the plan. A later process rolls it back, because it has no caller to report success to. */
+  /** The only process allowed to carry out the plan. A later process has no caller to report success to, so it rolls back. */
   by: z.object({ pid: z.number(), startedAt: z.string() }),
   token: z.string().min(1),
   tokenBefore: z.string().min(1),
@@ -43,23 +43,23 @@ type ClusterReplacementPlan = z.infer<typeof plan>
 
 const debt = plan.pick({ v: true, token: true, owed: true })
 
-/** The number of nodes for a data folder that has no cluster. */
+/** The number of nodes to create if the data folder has no cluster. */
 const nodesOfNew = 3
 
 const planPath = (dataDir: string) => join(dataDir, 'restore-plan.json')
 const untoldPath = (dataDir: string) => join(dataDir, 'restore-untold.json')
-/** Each attempt has its own folder, because the restore tool of a killed application may still be writing to the previous one. */
+/** Each attempt has its own folder. If the application was killed, its restore tool may still be writing to the previous folder. */
 const readyPrefix = 'etcd-restored-'
 const currentPath = (dataDir: string) => join(dataDir, 'etcd')
 
 /**
- * Builds a replacement cluster from a snapshot. The data folder's current cluster may keep running. The replacement takes
- * over the next time this process starts the cluster.
+ * Builds a replacement cluster from a snapshot. The data folder's current cluster can keep running meanwhile. The
+ * replacement takes over the next time this process starts the cluster.
  * @param options.revision the snapshot's revision
  * @param options.seen the highest known revision of the current cluster
  * @param options.at the timestamp used to name the folder that the current data moves to
- * @param options.owed given that folder, returns the data that `settleOwed` delivers to the new cluster
- * @returns that folder, if there is current data; the data is never deleted
+ * @param options.owed takes that folder and returns the data that `settleOwed` delivers to the new cluster
+ * @returns the folder that the current data moves to, if there is any data; the data is never deleted
  * @throws BackupFailure
  */
 export async function prepareReplacement(
@@ -101,8 +101,8 @@ export async function prepareReplacement(
 }
 
 /**
- * Starts a data folder's cluster, or the replacement that this process prepared. If the replacement does not start, or
- * was left by a killed process, the previous cluster is put back.
+ * Starts a data folder's cluster, or the replacement that this process prepared. The previous cluster is put back if the
+ * replacement fails to start or was left behind by a killed process.
  * @param start receives the reason if a replacement was rolled back
  * @throws LocalClusterFailure `in-use`, `data-folder`, and whatever `start` throws
  */
@@ -144,7 +144,8 @@ async function replace(dataDir: string, { ready, aside, token }: ClusterReplacem
 }
 
 /**
- * Rolls back a replacement, however far it got. After a power cut at any step, the next start resumes the rollback.
+ * Rolls back a replacement, no matter how far it has progressed. If the power fails at any step, the next start resumes
+ * the rollback.
  * @returns whether there was both a replacement to roll back and a previous cluster
  * @throws LocalClusterFailure `in-use`, `data-folder`
  */
@@ -181,7 +182,8 @@ export async function undoReplacement(dataDir: string, log: Log): Promise<boolea
 async function removeReady(dataDir: string): Promise<boolean> {
   const names = existsSync(dataDir) ? await readdir(dataDir) : []
   const ready = names.filter(name => name.startsWith(readyPrefix))
-  // The restore tool of a killed application may still be writing to a folder. The next start removes it.
+  // If the application was killed, its restore tool may still be writing to a folder. That folder is removed at the next
+  // start.
   for (const name of ready) await rm(join(dataDir, name), { recursive: true, force: true }).catch(() => {})
   return ready.length > 0
 }
@@ -200,7 +202,7 @@ export async function settleOwed(dataDir: string, tell: (owed: unknown) => Promi
   if ((await read(path, debt))?.token === untold.token) await rm(path, { force: true })
 }
 
-/** Stores data for `settleOwed` after a cluster with this token was created by other means. */
+/** Stores data for `settleOwed` to deliver to the cluster with this token, which was created by other means. */
 export const owe = (dataDir: string, token: string, owed: unknown): Promise<void> =>
   writeWhole(untoldPath(dataDir), JSON.stringify({ v: 1, token, owed }))
 

@@ -14,7 +14,7 @@ it('starts each restore at a higher revision than all earlier ones, whichever ba
   let last = old
   for (let n = 0; n < 100; n++) {
     const at = opening + n * second
-    // Alternate between the very first backup and one taken a moment ago.
+    // Alternate between the very first backup and a backup taken a moment ago.
     const begun = restored(n % 2 ? last : old, at)
     expect(begun).toBeGreaterThan(last)
     last = begun + 20_000

@@ -2,7 +2,7 @@ import { coded } from '#shared/languages/coded'
 import { freeBytes } from '../../../platform/files/free-bytes'
 import { BackupFailure, fileFailure } from './failure'
 
-/** Always leave this much free: a cluster on the same disk stops when the disk is full. */
+/** Always leave this much space free, because a cluster on the same disk would stop if the disk filled up. */
 const leftBytes = 200_000_000
 
 /** @throws BackupFailure `full` when writing `bytes` to `folder` would fill its disk */

@@ -14,7 +14,7 @@ const sumBytes = 32
 /** Sync after this many bytes. Otherwise a slow disk would seem to hang in the final sync. */
 const unsyncedBytes = 8 * 1024 * 1024
 
-/** Enough for five nodes that restart in turn. */
+/** Enough retries for five nodes to restart one after another. */
 const afterCutOff = { maxAttempts: 6, backoff: new ConstantBackoff(2_000) }
 
 /** The suffix of a snapshot file until it is complete. */

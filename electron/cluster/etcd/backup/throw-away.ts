@@ -26,7 +26,7 @@ const folderPrefix = 'ticketcd-backup-'
 /** Ignores errors, such as failing to delete another user's folder. Leftovers are harmless. */
 const remove = (path: string) => rm(path, { recursive: true, force: true }).catch(() => {})
 
-/** A folder named after this process. If the process is killed, `removeLeftCopies` removes it. */
+/** Creates a folder named after this process. If the process is killed, `removeLeftCopies` removes the folder. */
 export const temporaryFolder = () => mkdtemp(join(tmpdir(), `${folderPrefix}${process.pid}-`))
 
 /** Removes the temporary folders left behind by killed processes. */
@@ -37,7 +37,7 @@ export async function removeLeftCopies(): Promise<void> {
   }
 }
 
-/** Connects without credentials first, then with them, because the backup may predate the cluster's users. */
+/** Tries to connect without credentials first, because the backup may date from before the cluster had users. */
 async function enter(copy: ConnectOptions, credentials: Credentials | undefined): Promise<Connection> {
   for (const shown of [undefined, credentials]) {
     const connection = connect({ ...copy, credentials: shown })

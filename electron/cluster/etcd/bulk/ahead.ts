@@ -1,4 +1,7 @@
-/** Prefetches up to `count` items, one by one, when idle, so that the next batch is built while waiting for a response. */
+/**
+ * Prefetches up to `count` items, one at a time, whenever the process is idle. The next batch is thus built while the
+ * caller waits for a response.
+ */
 export function drawnAhead<T>(items: Iterator<T>, count: number): Pick<Iterator<T>, 'next'> {
   const ready: (() => IteratorResult<T>)[] = []
   let drawing = false

@@ -4,7 +4,7 @@ export interface BulkEntry {
   value: string
 }
 
-/** etcd accepts 1.5 MiB per request, and each key also appears in a compare. */
+/** etcd accepts 1.5 MiB per request. Leave some room, because each key also appears in a comparison. */
 const maxBatchBytes = 1_000_000
 
 /** Splits a stream deterministically into transaction-sized batches of at most `maxKeys` entries and about a megabyte. */

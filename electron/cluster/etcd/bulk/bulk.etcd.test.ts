@@ -62,7 +62,7 @@ describe('writing many keys', () => {
     await faults
 
     expect(result).toMatchObject({ outcome: 'complete', keys: all.length })
-    // Batches whose response was lost were found to exist already when they were resent.
+    // Some batches lost their response. When they were resent, their keys already existed.
     expect(result.written).toBeLessThan(all.length)
     await expectWrittenOnce(direct, all)
   })

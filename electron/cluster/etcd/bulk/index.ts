@@ -12,7 +12,7 @@ export { sendUntilAnswered } from './patient'
 const operationsPerTxn = 128
 const txnsInFlight = 8
 
-/** A compared key already exists and belongs to another writer, so none of its batch was written. */
+/** A compared key already exists and belongs to another writer, so nothing in its batch was written. */
 export class KeyTaken extends Error {
   override readonly name = 'KeyTaken'
   constructor(readonly key: string) {
@@ -25,13 +25,13 @@ export interface BulkOptions {
   /** Keys must be unique. A resumed run must pass exactly the same stream. */
   entries: Iterable<BulkEntry>
   /**
-   * A progress key, written with the batches, that records how many consecutive batches from the start are known to be
-   * stored. The caller deletes it.
+   * A progress key that is written with the batches. It records how many batches, counting from the start without gaps,
+   * are known to be stored. The caller deletes the key.
    */
   marker?: { key: string; encode(batchesDone: number): string } | undefined
   /** The number of batches to skip, read from the marker of an earlier run. */
   batchesDone?: number
-  /** Aborting stops new batches from being sent, and waits for those in flight. */
+  /** Aborting stops new batches from being sent. Batches already in flight are awaited. */
   signal?: AbortSignal | undefined
   /** Called after each batch with the number of keys stored so far, earlier runs included. */
   onProgress?(keys: number): void
@@ -41,16 +41,16 @@ export interface BulkResult {
   outcome: 'complete' | 'stopped'
   /** Keys written by this run. The others already had the same value, or were skipped. */
   written: number
-  /** The number of the stream's keys that now exist. */
+  /** How many of the stream's keys now exist. */
   keys: number
 }
 
 /**
- * Creates many keys, in transactions of 128 operations with eight in flight. A batch is atomic, so each transaction only
- * checks that its first key is absent. This makes it safe to resend a batch after a lost response or an interrupted run,
- * and a late duplicate has no effect. The first batch is sent alone and checks all its keys, to prove that no other
- * writer owns the stream. Checking every key in every batch would cut throughput by a fifth.
- * @param options.entries keys that no other writer creates once the keys of the first batch exist
+ * Creates many keys, using transactions of 128 operations with eight transactions in flight. A batch is atomic, so each
+ * transaction only checks that its first key is absent. This makes it safe to resend a batch after a lost response or an
+ * interrupted run, and a late duplicate has no effect. The first batch is sent alone and checks all its keys, to prove
+ * that no other writer owns the stream. Checking every key in every batch would cut throughput by a fifth.
+ * @param options.entries other writers must not create any of these keys once the first batch exists
  * @throws KeyTaken, or ClusterFailure if the cluster rejects a write or is unreachable for about a minute.
  */
 export async function writeAll(options: BulkOptions): Promise<BulkResult> {
@@ -126,7 +126,7 @@ function* numbered<T>(items: Iterable<T>): Generator<[number, T]> {
   for (const item of items) yield [index++, item]
 }
 
-/** Counts the consecutive batches completed from the start, even if they complete out of order. */
+/** Counts how many batches are complete, from the start and without gaps. Batches can complete out of order. */
 function completedRun(from: number): { add(batchNumber: number): void; count(): number } {
   const ahead = new Set<number>()
   let count = from

@@ -1,7 +1,7 @@
 import { ExponentialBackoff, handleWhen, retry } from 'cockatiel'
 import { ClusterFailure, type Connection, type Txn, type TxnResult } from '../model'
 
-/** Combined with the connection's own wait on each attempt, this rides out about a minute without a quorum. */
+/** The connection also waits during each attempt, so this many attempts cover about a minute without a quorum. */
 const maxAttempts = 20
 
 /** Bulk transactions are large and eight run concurrently, so they take longer than a sale. */
@@ -20,8 +20,8 @@ const again = retry(handleWhen(passes), {
 })
 
 /**
- * Retries `txn` until it gets a response. Use this only for a transaction whose compares fail once it has been applied,
- * so that it takes effect at most once. `succeeded: false` may then mean that an earlier attempt succeeded.
+ * Retries `txn` until it gets a response. Use this only for a transaction whose comparisons fail once it has been
+ * applied, so that it takes effect at most once. Note that `succeeded: false` can mean that an earlier attempt succeeded.
  */
 export function sendUntilAnswered(connection: Connection, txn: Txn): Promise<TxnResult> {
   return again.execute(() => connection.txn(txn, { deadlineMs }))

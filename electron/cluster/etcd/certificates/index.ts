@@ -19,9 +19,8 @@ export interface KeyPair {
   key: string
 }
 
-/** A certificate's validity period. */
 export interface Validity {
-  /** Default: now. A computer whose clock is still before this time rejects the certificate. */
+  /** Default: now. A computer rejects the certificate if its clock shows an earlier time. */
   from?: Date | undefined
   until: Date
 }
@@ -55,7 +54,7 @@ export function makeOwnCertificate(): Promise<KeyPair> {
   })
 }
 
-/** Creates a till's client certificate. @param username the till's etcd user when no password is given */
+/** Creates a till's client certificate. @param username the etcd user that the till acts as if it gives no password */
 export function makeTillCertificate(
   authority: KeyPair,
   username: string,

@@ -26,8 +26,8 @@ export async function checkCertificates(
       throw wasAlerted(error) ? ownCertificateProblem(credentials) : new Found('speaks-plain')
     })
     if (!socket.authorized) throw certificateProblem(socket)
-    // The node checks our certificate after our side of the handshake completes, so we only know it was accepted once the
-    // node sends data.
+    // The node checks our certificate only after our side of the handshake completes. We know that the certificate was
+    // accepted once the node sends data.
     socket.write(greeting)
     const ended = once(socket, 'end').then(() => Promise.reject(new Error('ended')))
     await deadline.within(Promise.race([once(socket, 'data'), ended]), silent).catch(error => {
@@ -40,7 +40,7 @@ export async function checkCertificates(
   }
 }
 
-/** Whether a port that was given as plain HTTP speaks TLS. */
+/** Whether the port actually speaks TLS, although it was given as plain HTTP. */
 export async function speaksTls(address: HostAndPort, deadline: Deadline): Promise<boolean> {
   const socket = open(address, {})
   try {

@@ -11,7 +11,7 @@ import { addressOf } from './route'
 /** What the test learned about a node. */
 export interface Introduction {
   clusterId: string
-  /** Undefined if only `root` may ask for it and the node has no HTTP endpoint. */
+  /** Undefined if only `root` is allowed to ask for the version and the node has no HTTP endpoint. */
   version: string | undefined
   /** Authentication is enabled. */
   hasUsers: boolean
@@ -58,7 +58,7 @@ export async function introduce(
 
 type CallDeadline = { deadline: number }
 
-/** The node answers this itself, so it works without a leader. */
+/** The node answers this request itself, so no leader is needed. */
 async function versionOf(nobody: Etcd3, host: string, call: CallDeadline): Promise<string | undefined> {
   const status = await nobody.maintenance.status({ ...call, interceptors: [] }).catch((error: unknown) => {
     if (/etcdserver: |auth: /.test(messageOf(error))) return undefined
@@ -85,7 +85,7 @@ async function tryRights(somebody: Etcd3, namespace: string, call: () => CallDea
   }
   const all = { key: wire.from(''), range_end: wire.prefixEnd(''), limit: 1, keys_only: true }
   const { header } = await somebody.kv.range(all, call()).catch(because('may-not-read'))
-  // etcd checks the permissions for both branches before evaluating the condition, which is always false.
+  // The condition is always false, but etcd checks the permissions for both branches before evaluating it.
   await somebody.kv.txn(wire.nothing, call()).catch((error: unknown) => {
     // A full or corrupt cluster rejects all writes. The till must still be able to connect, because repairs are made from
     // a till.

@@ -24,7 +24,10 @@ export async function testConnection(access: ClusterAccess & { namespace: string
   )
 }
 
-/** Nodes that are down are ignored if one is up. Nodes from two clusters are rejected, because seats could be sold twice. */
+/**
+ * Unreachable nodes are ignored as long as one node is up. A mix of nodes from two clusters is rejected, because seats
+ * could be sold twice.
+ */
 export function isAdmitted(tests: readonly NodeTest[]): boolean {
   const isHarmful = ({ problem }: NodeTest) =>
     problem?.code === 'other-cluster' || problem?.code === 'too-old-for-users'

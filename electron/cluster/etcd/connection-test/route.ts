@@ -3,7 +3,6 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { type Deadline, Found } from './problem'
 
-/** Where a node listens. */
 export interface HostAndPort {
   host: string
   port: number

@@ -2,9 +2,9 @@ import type { NodeTest } from '#shared/tills/connection-test'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 
 /**
- * Below the minimum version, one user can act with another's permissions. Having users is then worse than having none, so
- * the till refuses to connect. Below the minimum version for clusters with users, a user can only read more than they
- * should, so the till shows a warning and sales continue.
+ * There are two minimum versions. Below the general minimum, one user can act with another's permissions. Having users is
+ * then worse than having none, so the till refuses to connect. Below the minimum for clusters with users, the only risk
+ * is that a user can read more than they should, so the till shows a warning and sales continue.
  */
 export function judge(
   version: string,

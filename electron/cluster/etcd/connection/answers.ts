@@ -7,10 +7,10 @@ export interface WatchMessage {
   revision: number
   created: boolean
   canceled: boolean
-  /** The compaction revision that cancelled the watch; 0 if no compaction did. */
+  /** The revision of the compaction that cancelled the watch, or 0 if it was not cancelled by a compaction. */
   compactRevision: number
   cancelReason: string
-  /** The last revision continues in the next message. */
+  /** Whether the last revision's changes continue in the next message. */
   fragment: boolean
   changes: KeyValueChange[]
 }

@@ -19,7 +19,7 @@ export function careOf(hosts: Hosts, onMembers: (members: readonly EtcdMember[])
     if (!host) throw new ClusterFailure('refused', `${endpoint} is no endpoint of this connection`)
     return host
   }
-  /** Sends to one specific member, with no fallback. */
+  /** Sends a request to one specific member, with no fallback. */
   const at = async <T>(host: Host, send: (host: Host) => Promise<T>): Promise<T> => {
     try {
       return await send(host)

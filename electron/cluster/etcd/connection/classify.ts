@@ -8,7 +8,7 @@ export interface FailureClassification {
 }
 
 interface FailureRule {
-  /** A rule matches on the gRPC status code, the error details, or both. */
+  /** A rule matches the gRPC status code, the error details, or both. */
   code?: number
   says?: RegExp
   /** `perhaps` means that the request may have been applied, or may yet be. */
@@ -25,8 +25,8 @@ const UNAVAILABLE = 14
  * `api/v3rpc/rpctypes/error.go`, `server/etcdserver`, `raft`.
  */
 const rules: readonly FailureRule[] = [
-  // The request never left this process.
-  // etcd3 errors.js ClientClosedError; grpc-js internal-channel.js, a call on a closed channel
+  // The request never left this process. Sources: ClientClosedError in etcd3's errors.js, and a call on a closed channel
+  // in grpc-js's internal-channel.js.
   { says: /client was already closed|Channel has been shut down/, taken: 'not-taken', reason: 'closed' },
   // load-balancer-pick-first.js: no TCP connection, so no HTTP/2 stream either
   { says: /^No connection established/, taken: 'not-taken', hostIsDown: true },
@@ -58,8 +58,8 @@ const rules: readonly FailureRule[] = [
   // server.go AddMember, RemoveMember: rejected before the proposal unless all members have been connected for five
   // seconds
   { says: /^etcdserver: unhealthy cluster/, taken: 'not-taken' },
-  // auth/store.go: the token is checked before the proposal, and its revision before the change is applied; a new token
-  // fixes both
+  // auth/store.go: the token is checked before the proposal, and the token's revision is checked before the change is
+  // applied. A new token fixes both errors.
   { says: /^etcdserver: invalid auth token/, taken: 'not-taken' },
   { says: /^etcdserver: revision of auth store is old|^auth: revision in header is old/, taken: 'not-taken' },
 
@@ -71,10 +71,10 @@ const rules: readonly FailureRule[] = [
     taken: 'refused',
     reason: 'permission-denied',
   },
-  // apply_auth.go and the capped and corrupt appliers change nothing
+  // apply_auth.go, the capped applier and the corrupt applier all leave the data unchanged
   { says: /^etcdserver: corrupt cluster/, taken: 'refused', reason: 'corrupt' },
   // quotaApplierV3 (apply.go) returns this error *after* applying the write that exceeded the quota. The check before the
-  // proposal (v3rpc/quota.go) and the capped applier return the same error without applying it. The cases are
+  // proposal (v3rpc/quota.go) and the capped applier return the same error without applying the write. The cases are
   // indistinguishable.
   { says: /^etcdserver: mvcc: database space exceeded/, taken: 'perhaps', reason: 'no-space' },
   // v3rpc/key.go checkTxnRequest and checkIntervals; v3_server.go, before Propose
@@ -83,8 +83,8 @@ const rules: readonly FailureRule[] = [
     taken: 'refused',
     reason: 'malformed',
   },
-  // The server's receive limit in grpc-go. Not to be confused with grpc-js's own "Received message larger than max",
-  // where the response was lost.
+  // The server's receive limit in grpc-go. Do not confuse this with grpc-js's own "Received message larger than max",
+  // which means that the response was lost.
   { says: /^grpc: received message larger than max/, taken: 'refused' },
   // v3rpc/lease.go, lessor.go: a member that has just lost leadership cannot renew a lease
   { says: /^etcdserver: not leader|not primary lessor|not a primary lessor/, taken: 'perhaps' },
@@ -96,8 +96,8 @@ const rules: readonly FailureRule[] = [
   { code: 7, taken: 'refused', reason: 'permission-denied' },
   { code: 16, taken: 'refused', reason: 'permission-denied' },
 
-  // The request was sent, but its outcome is unknown. v3_server.go parseProposeCtxErr: "request timed out", also
-  // "possibly due to…"; ErrStopped after Propose
+  // The request was sent, but its outcome is unknown. Sources in v3_server.go: parseProposeCtxErr ("request timed out",
+  // sometimes with "possibly due to…"), and ErrStopped after Propose.
   { says: /^etcdserver: request timed out|^etcdserver: server stopped/, taken: 'perhaps', hostIsDown: true },
   // requestCurrentIndex(): a linearizable read during an election
   { says: /^etcdserver: leader changed/, taken: 'perhaps' },
@@ -117,7 +117,7 @@ const causeOf = (message: string) =>
 
 /**
  * Classifies the error from a failed call.
- * @param call a read is safe to retry, so an unknown outcome is reported as `unavailable`.
+ * @param call a read is safe to retry, so its unknown outcome is reported as `unavailable`
  */
 export function classify(error: unknown, call: 'read' | 'write'): FailureClassification {
   if (error instanceof ClusterFailure) return { failure: error, hostIsDown: false }

@@ -4,7 +4,7 @@ import type { Credentials } from '../access/model'
 import { limits } from './limits'
 import './no-name-for-addresses'
 
-/** The call options of grpc-js, derived from etcd3's types because grpc-js is not a direct dependency. */
+/** The options for a grpc-js call. The type is derived from etcd3's types, because grpc-js is not a direct dependency. */
 export type GrpcCallOptions = NonNullable<Parameters<Etcd3['kv']['txn']>[1]>
 type Interceptor = NonNullable<NonNullable<GrpcCallOptions['interceptors']>[number]>
 
@@ -21,8 +21,8 @@ const requireLeader: Interceptor = (options, nextCall) => {
 }
 
 /**
- * etcd refuses a signed token (`--auth-token jwt`) after any change to a role or a user. This rewrites that error into
- * the only wording that makes etcd3 fetch a new token.
+ * etcd refuses a signed token (`--auth-token jwt`) after any change to a role or a user. This interceptor rewords the
+ * error, because etcd3 fetches a new token only for one exact message.
  */
 const signInAgain: Interceptor = (options, nextCall) => {
   const call = nextCall(options)
@@ -76,8 +76,8 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
       'grpc.enable_retries': 0,
       'grpc.service_config_disable_resolution': 1,
       'grpc.client_idle_timeout_ms': limits.idleConnectionMs,
-      // Otherwise clients with identical options share a connection, and a reset would reuse the connection to a frozen
-      // member.
+      // Otherwise clients with identical options would share a connection, and after a reset the client would reuse its
+      // connection to a frozen member.
       'grpc.use_local_subchannel_pool': 1,
     },
   }

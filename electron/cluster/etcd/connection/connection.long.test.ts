@@ -133,7 +133,8 @@ describe('a connection', () => {
       client.maintenance.alarm({ action, alarm: 'Nospace' })
     try {
       await alarm('Activate')
-      // Not `refused`, because etcd returns the same error for the write that exceeded its quota, which it did apply.
+      // The failure is not `refused`, because etcd returns the same error for the write that exceeded its quota, even
+      // though that write was applied.
       const full = { kind: 'outcome-unknown', reason: 'no-space' }
       await expect(write(connection, 'b')).rejects.toMatchObject(full)
       const known = { ...full, kind: 'refused' }

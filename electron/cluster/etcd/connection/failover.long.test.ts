@@ -15,7 +15,7 @@ afterAll(() => cluster[Symbol.asyncDispose]())
 
 type WriteOutcome = 'done' | FailureKind
 
-/** Writes keys one after another from several tills, each key once, until it is stopped. */
+/** Writes keys one after another from several tills until it is stopped. Each key is written once. */
 function keepWriting(connections: Connection[]) {
   const outcomes = new Map<string, WriteOutcome>()
   let stopped = false
@@ -47,7 +47,7 @@ function keepWriting(connections: Connection[]) {
   }
 }
 
-/** The outcome reported for each write must match the cluster's state, whenever that is read. */
+/** Expects the outcome reported for each write to match the cluster's state, no matter when the state is read. */
 async function expectToldTruly(connection: Connection, outcomes: Map<string, WriteOutcome>) {
   const versions = new Map<string, number>()
   for await (const page of connection.pages('order:'))

@@ -1,8 +1,8 @@
 import type { EtcdMember } from '../model'
 
 /**
- * Updates the endpoints as nodes join and leave. A connection that was given exactly the members' advertised URLs follows
- * the membership. Any other connection (a tunnel, a load balancer, a single node) keeps its endpoints.
+ * Updates the endpoints as nodes join and leave. This happens only if the connection was given exactly the URLs that the
+ * members advertise. Any other connection (to a tunnel, a load balancer or a single node) keeps its endpoints.
  */
 export function followMembers(
   given: readonly string[],

@@ -9,7 +9,7 @@ export const asRefused = (full: ClusterFailure) =>
 
 /**
  * etcd's "no space" error does not reveal whether the write was applied. After the first such error, writes are therefore
- * rejected locally while the alarm is active, so callers can be certain that nothing was stored.
+ * rejected locally for as long as the alarm is active. Callers can then be certain that nothing was stored.
  */
 export function fullStoreGate(care: Pick<ClusterCare, 'alarms'>) {
   let saidFull: ClusterFailure | undefined
@@ -21,7 +21,7 @@ export function fullStoreGate(care: Pick<ClusterCare, 'alarms'>) {
   }
 
   return {
-    /** Returns undefined if the transaction can be sent now, or else a promise that rejects if it cannot be sent. */
+    /** Returns undefined if the transaction can be sent now. Otherwise, returns a promise that rejects if the store is full. */
     before: (txn: Txn) => (saidFull && stores(txn) ? refuseIfFull(saidFull) : undefined),
     failed(error: unknown): void {
       if (isFull(error)) saidFull = error

@@ -18,7 +18,8 @@ export interface HostOptions {
 
 /**
  * One member, with its clients and its circuit breaker. An unresponsive host gets no calls until it answers a probe. A
- * frozen member therefore causes only one timeout, and a customer's call is never used to test whether it has recovered.
+ * frozen member therefore causes only one timeout, and a customer's call is never used to test whether the member has
+ * recovered.
  */
 export class Host {
   readonly endpoint: string
@@ -37,7 +38,8 @@ export class Host {
   }
 
   /**
-   * A separate client for one long stream, because a reset of the shared client would end it. The caller closes it.
+   * Creates a separate client for one long stream, because resetting the shared client would end the stream. The caller
+   * must close the client.
    * @throws ClusterFailure `closed`
    */
   clientForStream(): StreamClient {
@@ -45,7 +47,7 @@ export class Host {
     return new StreamClient(clientOptions(this.endpoint, this.credentials))
   }
 
-  /** Sends a call that may take minutes. It uses a dedicated client, so that it is not reset when another call times out. */
+  /** Sends a call that may take minutes. A dedicated client ensures that the call survives when another call times out. */
   async longCall<T>(send: (client: Pick<StreamClient, 'kv' | 'maintenance'>) => Promise<T>): Promise<T> {
     const client = this.clientForStream()
     const close = () => client.close()
@@ -74,7 +76,7 @@ export class Host {
   }
 
   /**
-   * Aborts with a ClusterFailure. Its reason is `closed` only if the whole connection was closed, not if just this host
+   * Aborts with a ClusterFailure. The reason is `closed` if the whole connection was closed, but not if only this host
    * was retired.
    */
   get closing(): AbortSignal {
@@ -90,7 +92,7 @@ export class Host {
     return this.#state === 'broken' || this.#isBusy
   }
 
-  /** Opens the breaker; it closes when a probe is answered. */
+  /** Opens the circuit breaker, which closes again when the host answers a probe. */
   markDown(why: string): void {
     const wasUsable = this.#state === 'usable'
     if (wasUsable || this.#state === 'doubted') this.#break(why)
@@ -98,8 +100,8 @@ export class Host {
   }
 
   /**
-   * Called when another member, or this member's watch, stops responding. This host must then answer a probe before its
-   * next call, so that the call does not time out here too. A probe takes milliseconds.
+   * Called when another member stops responding, or when this member's watch does. This host must then answer a probe
+   * before it gets another call, so that the call does not time out here too. A probe takes milliseconds.
    */
   doubt(): void {
     if (this.#state !== 'usable') return

@@ -13,7 +13,7 @@ const clusterOf = (answer: EtcdResponse) => ('header' in answer ? answer.header.
 /** Sends one request to one member. */
 export type Send<T extends EtcdResponse> = (host: Host, options: GrpcCallOptions) => Promise<T>
 
-/** The reason is not `closed`, so that a watch continues on another member. */
+/** The reason is deliberately not `closed`, so that a watch continues on another member. */
 const retired = () => new ClusterFailure('unavailable', 'The member is not asked any more')
 
 /** Chooses a member for each call, and falls back to another if the first does not accept it. */
@@ -33,7 +33,7 @@ export class Hosts {
 
   /**
    * Switches to these endpoints, in this order. Calls in flight on a removed host are given time to finish.
-   * @param anew whether to reconnect the remaining hosts too, because the route to them has changed
+   * @param anew set this if the route to the remaining hosts has changed, so that they reconnect too
    */
   use(endpoints: readonly string[], anew = false): void {
     if (this.#closed) return
@@ -56,7 +56,8 @@ export class Hosts {
 
   /** Retries until a member answers or rejects the read, for at most `patienceMs` plus one round of the members. */
   read<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
-    // An unresponsive member may use up a long deadline. Leave the others time to answer a probe after that.
+    // An unresponsive member may use up the whole of a long deadline. Leave time for the others to answer a probe
+    // afterwards.
     const patienceMs = Math.max(limits.patienceMs.read, deadlineMs + limits.deadlineMs.probe)
     return this.#call('read', send, deadlineMs, patienceMs)
   }
@@ -99,7 +100,7 @@ export class Hosts {
     return answer
   }
 
-  /** Sends a write exactly once. It moves on to another member only if the previous one definitely did not accept it. */
+  /** Sends a write exactly once. Another member is tried only if the previous member definitely did not accept the write. */
   write<T extends EtcdResponse>(send: Send<T>, deadlineMs: number): Promise<T> {
     return this.#call('write', send, deadlineMs, limits.patienceMs.write)
   }
@@ -131,7 +132,7 @@ export class Hosts {
         const verdict = classify(error, kind)
         failure = verdict.failure
         if (verdict.hostIsDown) host.markDown(failure.message)
-        // Probe all members: several may be frozen, and trying them in turn would cost a deadline each.
+        // Probe all members, because several may be frozen, and trying them in turn would mean a timeout for each.
         if (verdict.hostIsDown && Date.now() >= deadline) for (const each of this.#hosts) each.doubt()
         if (failure.kind !== 'unavailable') throw failure
         continue

@@ -20,7 +20,7 @@ import { openWatchStream } from './watch-stream'
 import { wireFor } from './wire'
 
 export interface ConnectOptions extends ClusterAccess {
-  /** At least one. */
+  /** Must contain at least one endpoint. */
   endpoints: readonly string[]
   /** The prefix of every key, including its final `/` or other separator. */
   namespace: string
@@ -31,7 +31,7 @@ export interface ConnectOptions extends ClusterAccess {
 
 const deadlines = limits.deadlineMs
 
-/** Creates a connection that connects on first use and reconnects as needed until `close` is called. */
+/** Creates a connection. It connects on first use, and reconnects as needed until `close` is called. */
 export function connect(options: ConnectOptions): Connection {
   if (options.endpoints.length === 0) throw new Error('A connection needs at least one endpoint')
   const { namespace, log } = options
@@ -121,8 +121,8 @@ export function connect(options: ConnectOptions): Connection {
         try {
           return await host.calls.kv.txn(wire.nothing, call)
         } catch (error) {
-          // A full cluster rejects even this write. The sales code reports that, and a read is enough to confirm the
-          // quorum.
+          // A full cluster rejects even this write. The sales code reports a full cluster, so here a read is enough to
+          // confirm the quorum.
           if (!needsMending(classify(error, 'write').failure)) throw error
           return host.calls.kv.range({ key: wire.from('\0'), count_only: true }, call)
         }

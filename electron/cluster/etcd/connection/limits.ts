@@ -7,9 +7,9 @@ export const limits = {
   deadlineMs: {
     read: 1_500,
     write: 1_500,
-    /** For a page of a snapshot, which takes etcd longer than a single key. */
+    /** The timeout for a page of a snapshot, which takes etcd longer to read than a single key. */
     bulk: 5_000,
-    /** Includes physically deleting the compacted revisions, which scans every key. */
+    /** Includes the time to physically delete the compacted revisions, for which etcd scans every key. */
     compact: 10 * 60_000,
     probe: 1_000,
     status: 1_000,
@@ -20,8 +20,8 @@ export const limits = {
 
   /**
    * How long a call keeps looking for a member that accepts it. A read is retried after a lost response, but a write is
-   * retried only if the member definitely did not accept it. These values only limit the search, and a write is still
-   * applied at most once.
+   * retried only if the member definitely did not accept it. These values limit only the search: whatever they are, a
+   * write is applied at most once.
    */
   patienceMs: { read: 4_000, write: 1_500 },
   /** The pause after all members have rejected a call, as they do during a leader election. */
@@ -33,16 +33,19 @@ export const limits = {
   /** etcd responds with GOAWAY to pings less than 5 s apart, but a longer interval would detect a frozen peer too late. */
   keepaliveTimeMs: 6_000,
   keepaliveTimeoutMs: 2_000,
-  /** grpc-js waits up to 2 minutes by default before it tries a restarted member again. */
+  /** By default, grpc-js waits up to 2 minutes before reconnecting to a restarted member. */
   reconnectBackoffMs: { initial: 200, max: 1_000 },
-  /** Idle connections are dropped after this long, as a firewall may time them out and etcd forbids pings between calls. */
+  /**
+   * Idle connections are dropped after this long, because a firewall might time them out, and etcd does not allow pings
+   * between calls.
+   */
   idleConnectionMs: 60_000,
   /** With the default of 4 MiB, a watch that is catching up on a large import fails permanently. */
   maxReceiveBytes: 64 * 1024 * 1024,
   /** The flow-control window for received data. With the default of 64 KiB a page of orders takes a fifth longer. */
   receiveWindowBytes: 1024 * 1024,
 
-  /** How often the member list is checked, and how long calls to a removed member have to finish. */
+  /** How often the member list is checked, and how much time calls to a removed member are given to finish. */
   membersEveryMs: 10_000,
   retiredAfterMs: 5_000,
 

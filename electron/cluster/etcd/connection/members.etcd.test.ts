@@ -11,7 +11,7 @@ type EtcdStatus = Awaited<ReturnType<Etcd3['maintenance']['status']>>
 const till = { username: 'till', password: 'secret' }
 const patienceMs = 10_000
 let node: SecuredNode
-/** The status that the full node returns to `root`. */
+/** The status that the node returns to `root` when its store is full. */
 let told: EtcdStatus
 
 beforeAll(async () => {

@@ -10,11 +10,11 @@ const askAgainMs = 60_000
 const answers = new WeakMap<Host, { may: boolean; until: number }>()
 
 /**
- * Whether this user may run maintenance and take backups on a member. Never rejects: if the member is unreachable,
- * returns its last answer, or true if there is none.
+ * Whether this user is allowed to run maintenance and take backups on a member. Never rejects: if the member is
+ * unreachable, returns the member's last answer, or true if it has never answered.
  *
  * The check requests the hash of a revision that will never exist. etcd denies the request to non-admins, and immediately
- * returns a "no such revision" error to an admin. It reads and writes nothing, and needs no quorum.
+ * returns a "no such revision" error to an admin. The request reads and writes nothing, and needs no quorum.
  */
 async function mayMaintainAt(host: Host, call: GrpcCallOptions): Promise<boolean> {
   const known = answers.get(host)
@@ -44,9 +44,9 @@ export async function statusOf(
   const { cluster, maintenance } = host.calls
   const asked = performance.now()
   const tellsStatus = asked > (closedUntil.get(host) ?? 0)
-  // Does not require a leader, so a member without one still answers and reports that.
+  // This call does not require a leader, so a member can still answer and report that it has no leader.
   const call = { interceptors: [], deadline: Date.now() + deadlineMs }
-  // Newer versions of etcd return the status to every user, so getting one does not prove that the user is an admin.
+  // Newer versions of etcd return the status to every user, so a response does not prove that the user is an admin.
   const isAdmin = tellsStatus && mayMaintainAt(host, call)
   const answered = async () => {
     const roundTripMs = performance.now() - asked
@@ -83,7 +83,6 @@ export async function statusOf(
   }
 }
 
-/** The status of each host. */
 export const statusesOf = async (hosts: readonly Host[], deadlineMs?: number): Promise<MemberStatus[]> =>
   withOneLeader(await Promise.all(hosts.map(host => statusOf(host, deadlineMs))))
 
@@ -98,8 +97,8 @@ export function withOneLeader(statuses: readonly MemberStatus[]): MemberStatus[]
 
 /**
  * Each member lists the alarms of all members, such as `memberID:123 alarm:NOSPACE`. An alarm without an id applies to
- * every member. So does NOSPACE, even while the member that raised it is unreachable. etcd 3.7 separates the fields with
- * one or two spaces, depending on the build.
+ * every member. NOSPACE also applies to every member, even while the member that raised it is unreachable. etcd 3.7
+ * separates the fields with one or two spaces, depending on the build.
  */
 function ownAlarms(errors: readonly string[], memberId: string): string[] {
   const alarms = errors.flatMap(text => {

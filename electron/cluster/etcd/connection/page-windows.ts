@@ -4,7 +4,7 @@ export interface KeyWindow {
   to?: string
 }
 
-/** The parts of a read's result that decide where to read next. */
+/** The parts of a read's result that determine where to read next. */
 interface KeyRangePage {
   kvs: readonly { key: string }[]
   /** Whether the window contains more keys after these. */
@@ -13,14 +13,14 @@ interface KeyRangePage {
   count: number
 }
 
-/** If a window contains more pages than this, the next window is narrower. */
+/** If a window contains more than this many pages, the next window is made narrower. */
 const mostPages = 4
 
 /**
- * Chooses the key window for each page of a long range. For every page, etcd counts all keys in the requested range, so a
- * million keys in pages of 5,000 would be counted a hundred times over, which takes minutes. Each window therefore ends
- * soon after its page, where the keys' common prefix changes. An empty window costs next to nothing, and is followed by a
- * wider one.
+ * Chooses the key window for each page of a long range. For every page, etcd counts all keys in the requested range.
+ * Reading a million keys in pages of 5,000 would count them a hundred times over, which takes minutes. Each window
+ * therefore ends soon after its page, at the point where the keys' common prefix changes. An empty window costs almost
+ * nothing, and is followed by a wider one.
  * @returns a function that takes the previous page and returns the next window, or undefined at the end
  */
 export function pageWindows(prefix: string, pageSize: number): (page: KeyRangePage) => KeyWindow | undefined {
@@ -58,7 +58,7 @@ export function pageWindows(prefix: string, pageSize: number): (page: KeyRangePa
   }
 }
 
-/** Stops at the first non-ASCII character, because those do not sort in the same order as their bytes. */
+/** Stops at the first non-ASCII character, because such characters do not sort in the same order as their bytes. */
 function commonLength(one: string, other: string): number {
   let n = 0
   while (n < one.length && one[n] === other[n] && one.charCodeAt(n) < 0x7f) n++

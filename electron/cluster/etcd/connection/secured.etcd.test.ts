@@ -60,7 +60,7 @@ it('checks the certificate against the node’s IP address, even when signing in
     return write(connection, 'event:1').finally(() => connection.close())
   }
   expect(await writeAnew()).toMatchObject({ succeeded: true })
-  // Node checks against `localhost` if it is given neither a name nor an address.
+  // If Node is given neither a name nor an address, it checks the certificate against `localhost`.
   await node.show(await certificateFor('127.0.0.2', 'localhost'))
   await expect(writeAnew()).rejects.toThrow(/127\.0\.0\.1 is not in the cert's list/)
 })
@@ -95,7 +95,7 @@ it.concurrent.each(['kept', 'signed'] as const)(
     const credentials = { username: 'till', password: 'secret' }
     const connection = connect({ endpoints: [node.endpoint], namespace, credentials, seed: 'T01', log })
     const { saw, close } = follow(connection)
-    // A connection whose first call with the old token is a renewal.
+    // This connection's first call with the old token will be a lease renewal.
     const idle = connect({ endpoints: [node.endpoint], namespace, credentials, seed: 'T02', log })
     const leaseId = await idle.leases.grant(30)
     await write(connection, 'event:1')

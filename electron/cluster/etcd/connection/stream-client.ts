@@ -13,7 +13,7 @@ export interface RawWatch {
 /** etcd3 returns a Node stream, although its type does not say so. */
 export type RawSnapshot = AsyncIterable<ISnapshotResponse> & { cancel(): void }
 
-/** Extends etcd3's client so that we open its long-lived streams ourselves. */
+/** Extends etcd3's client so that we can open long-lived streams ourselves. */
 export class StreamClient extends Etcd3 {
   /** etcd3's own `maintenance.snapshot()` sends no credentials, so a cluster with users refuses it. */
   snapshot(): Promise<RawSnapshot> {
@@ -25,7 +25,7 @@ export class StreamClient extends Etcd3 {
     })
   }
 
-  /** Like etcd3's `watchClient.watch()`, but a broken stream does not mark the host as failed: the caller decides. */
+  /** Like etcd3's `watchClient.watch()`, but leaves it to the caller to mark the host as failed if the stream breaks. */
   open(namespace: string): Promise<RawWatch> {
     return this.pool.withConnection('Watch', ({ client, metadata }) => {
       const { watch } = client as unknown as { watch: { requestSerialize(request: IWatchRequest): Buffer } }

@@ -8,7 +8,7 @@ import type { RawWatch, StreamClient } from './stream-client'
 import { wholeRevisions } from './whole-revisions'
 import type { EtcdWireCodec } from './wire'
 
-/** Opens a raw watch on one member, using a dedicated client. It never ends silently: `onEnd` receives the reason. */
+/** Opens a raw watch on one member, using a dedicated client. The watch never ends silently: `onEnd` receives the reason. */
 export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: WatchRequest): WatchStream {
   const host = hosts.prefer(request.avoid)
   const whole = wholeRevisions()
@@ -58,7 +58,7 @@ export function openWatchStream(hosts: Hosts, wire: EtcdWireCodec, request: Watc
   const start = async () => {
     client = host.clientForStream()
     const opened = await client.open(wire.namespace)
-    // Register this first, because an unhandled `error` event would crash the process.
+    // Register this listener first, because an unhandled `error` event would crash the process.
     opened.on('error', fail)
     if (!open) return void opened.cancel()
     stream = opened
@@ -97,8 +97,8 @@ function canceled({ compactRevision, cancelReason }: WatchMessage): ClusterFailu
 }
 
 /**
- * Detects a watch whose member stays connected but stops applying changes, for example during defragmentation or when its
- * disk hangs. Such a watch just looks idle, so its member is probed. `leave` is called only if another member is
+ * Detects when a watch's member stays connected but stops applying changes, for example during defragmentation or when
+ * its disk hangs. Such a watch merely looks idle, so the member is probed. `leave` is called only if another member is
  * responding.
  */
 function whenStalled(host: Host, hosts: Hosts, leave: () => void) {

@@ -1,8 +1,8 @@
 import type { KeyValueChange } from '../model'
 
 /**
- * etcd splits a response that exceeds the request size limit into fragments, possibly in the middle of a revision. This
- * buffers the last revision of a fragment until the next response shows that it is complete.
+ * If a response exceeds the request size limit, etcd splits it into fragments, possibly in the middle of a revision. This
+ * function buffers a fragment's last revision until the next response shows that the revision is complete.
  */
 export function wholeRevisions(): (changes: KeyValueChange[], moreFragments: boolean) => KeyValueChange[] {
   let held: KeyValueChange[] = []

@@ -12,11 +12,11 @@ import { whereabouts } from './inviter'
 /** The request sent by an invited till. */
 const request = z.strictObject({
   secret: z.string().max(100),
-  /** PEM. The private key never leaves the till. */
+  /** In PEM format. The private key never leaves the till. */
   publicKey: z.string().max(2_000),
-  /** The till's computer and data folder, under the name that it uses in the cluster. */
+  /** The name by which the cluster knows the till's computer and data folder. */
   folder: z.string().max(1_000),
-  /** The unique id of that folder, because computers may share a name. */
+  /** The data folder's unique id, which is needed because two computers can have the same name. */
   folderId: id,
 })
 export type ArrivalRequest = z.infer<typeof request>
@@ -33,7 +33,7 @@ export interface ArrivalOptions {
   /** An IP address of this computer. */
   address: string
   port: number
-  /** This computer's certificate, followed by its authority's. */
+  /** This computer's certificate, followed by the certificate of its authority. */
   certificate: KeyPair
   secret: string
   /** Returns undefined if the invitation has already ended. */
@@ -48,9 +48,9 @@ export type ArrivalEnd = 'joined' | 'over' | 'guessed'
 const wrongSecrets = 5
 
 /**
- * Waits for the one till that presents the secret.
+ * Waits for a single till to present the secret.
  * @returns a function that stops waiting
- * @throws if this computer does not currently have that address, or the port is in use
+ * @throws if this computer does not currently have `address`, or the port is in use
  */
 export async function openArrival(options: ArrivalOptions): Promise<() => Promise<void>> {
   const { address, port, certificate, secret, admit, onEnd } = options
@@ -72,7 +72,7 @@ export async function openArrival(options: ArrivalOptions): Promise<() => Promis
       const admitted = await admit(till)
       return { admitted, end: admitted ? 'joined' : 'over' }
     } catch (error) {
-      // For example, an invalid key. A till that has the secret may retry.
+      // Admission can fail, for example because of an invalid key. Let a till that has the secret try again.
       isUsed = false
       throw error
     }

@@ -5,7 +5,7 @@ export const handshakeTimeout = 10_000
 /** The maximum number of unauthenticated connections from one address. */
 export const strangersOfOneAddress = 50
 
-/** Stops one unauthenticated client from using up all of this computer's connections. Call it before the server listens. */
+/** Stops an unauthenticated client from using up this computer's connections. Call this before the server starts listening. */
 export function keepConnections(server: Server) {
   const sockets = new Set<Socket>()
   const strangers = new Set<Socket>()

@@ -36,7 +36,7 @@ afterEach(async () => {
   await gateway.close()
 })
 
-/** The HTTP status that a client gets with a certificate from this authority. */
+/** The HTTP status that a client gets when it presents a certificate from this authority. */
 async function answerTo(voucher: KeyPair, localAddress = host): Promise<number | undefined> {
   const { certificate: cert, key } = await makeTillCertificate(voucher, 'till', { until })
   const asked = request({

@@ -12,7 +12,7 @@ export interface GatewayOptions {
   address: string
   /** One port for each possible node, so that a till can switch to another node when one dies. */
   ports: readonly number[]
-  /** This computer's certificate, followed by its authority's. */
+  /** This computer's certificate, followed by the certificate of its authority. */
   certificate: KeyPair
   /** The authority that signs the tills' certificates. */
   authority: string
@@ -22,25 +22,28 @@ export interface GatewayOptions {
   mayEnter(fingerprint: string): boolean
   /** Called with the fingerprint of each admitted client. */
   onEnter(fingerprint: string): void
-  /** Answers a till's poll; undefined if the till is no longer admitted. */
+  /** Answers a till's poll. Returns undefined if the till is no longer admitted. */
   inviterAnswer(fingerprint: string, question: InviterQuestion): Promise<InviterAnswer | undefined>
 }
 
 /** Longer than the long-poll timeout. */
 const webIdleMs = 2 * keptBackMs
 
-/** Terminates TLS from the local network, checks the client's certificate, and forwards traffic to loopback-only nodes. */
+/**
+ * Terminates TLS from the local network, checks the client's certificate, and forwards the traffic to the nodes, which
+ * listen only on loopback.
+ */
 export interface Gateway {
   /** The ports that currently forward to a node. */
   readonly ports: readonly number[]
   /** Listens on one port for each current node. @throws if a port is in use */
   followNodes(): Promise<void>
-  /** Closes all connections of tills that are no longer admitted. */
+  /** Closes all connections from tills that are no longer admitted. */
   cutOffUninvited(): void
   close(): Promise<void>
 }
 
-/** @throws if this computer does not currently have that address, or a port is in use */
+/** @throws if this computer does not currently have `address`, or a port is in use */
 export async function openGateway(options: GatewayOptions): Promise<Gateway> {
   const { address, ports, certificate, authority, nodes, mayEnter, onEnter } = options
   const inside = new Map<TLSSocket, string>()
@@ -53,7 +56,7 @@ export async function openGateway(options: GatewayOptions): Promise<Gateway> {
     if (fingerprint === undefined || node === undefined) return void socket.destroy()
     const { hostname: host, port } = new URL(node)
     if (socket.alpnProtocol !== 'h2') {
-      // A till whose access was revoked is told so here, and gets nothing else.
+      // If a till's access was revoked, this tells it so. It gets no other response.
       const fromNode = webSideOf({ host, port })
       const answer: RequestListener = (message, response) => {
         if (message.url === inviterPath) void answerTill(options, fingerprint, message, response)
@@ -137,7 +140,7 @@ async function answerTill(
     response.writeHead(answer ? 200 : 403, { 'content-type': 'application/json', connection: 'close' })
     response.end(JSON.stringify(answer ?? {}))
   } catch {
-    // For example, an invalid key. A real till never sends one.
+    // The request was bad, for example because its key is invalid. A real till never sends such a request.
     response.writeHead(400, { connection: 'close' }).end()
   }
 }

@@ -10,7 +10,10 @@ const invitedTill = z.object({
   folder: z.string(),
   /** The address at which the till last reached this computer. */
   address: z.string(),
-  /** SHA-256 of the till's certificates, newest last. Older ones are accepted until the till uses the newest. */
+  /**
+   * The SHA-256 of each of the till's certificates, newest last. Older certificates are accepted until the till uses the
+   * newest.
+   */
   fingerprints: z.array(z.string()),
   /** When the newest certificate expires. */
   until: z.iso.datetime(),
@@ -22,7 +25,7 @@ export type InvitedTill = z.infer<typeof invitedTill>
 
 /** The record of invited tills, stored on the computer that runs the nodes. */
 export const invitedRecord = z.object({
-  /** Signs the certificates of this computer and of the invited tills. */
+  /** The authority that signs the certificates for this computer and the invited tills. */
   authority: keyPair,
   /** The ports to listen on. The first is only for accepting an invitation. */
   ports: z.array(z.number().int()).min(2),

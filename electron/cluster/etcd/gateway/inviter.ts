@@ -6,11 +6,11 @@ import type { ClusterAccess } from '../access/model'
 
 /** The poll that an admitted till sends to the computer that invited it. */
 export const inviterQuestion = z.strictObject({
-  /** The till's next public key, PEM, to be certified. The private key never leaves the till. */
+  /** The till's next public key, in PEM format, for the inviter to certify. The private key never leaves the till. */
   publicKey: z.string().max(2_000).optional(),
   /** Long poll: respond when the till has something to do, or after `keptBackMs`. */
   wait: z.boolean().optional(),
-  /** The till wants to become one of the computers of a shared venue. */
+  /** The till wants to join a shared venue as one of its computers. */
   wantsCode: z.boolean().optional(),
   /** The venue was restored on the requesting till. The inviter must stop selling and join with this code. */
   goesOnWith: z.string().max(200).optional(),
@@ -19,9 +19,9 @@ export type InviterQuestion = z.infer<typeof inviterQuestion>
 
 /** Where the inviting computer can be reached. */
 export const whereabouts = z.looseObject({
-  /** Its nodes, at the address that the till connected to. */
+  /** The endpoints of the computer's nodes, at the address that the till connected to. */
   endpoints: z.array(z.string()).min(1),
-  /** Its other addresses, and its names. */
+  /** The computer's other addresses and its host names. */
   hosts: z.array(z.string()),
 })
 export type InviterLocation = z.infer<typeof whereabouts>
@@ -32,8 +32,8 @@ const inviterAnswer = whereabouts.extend({
   /** The certificate for the public key in the request. */
   certificate: z.string().optional(),
   /**
-   * Whether the venue's computers form the cluster. Absent in 0.10.0 and earlier, which reject the two requests that
-   * involve codes.
+   * Whether the venue's computers form the cluster. Releases up to 0.10.0 omit this field, and reject the two requests
+   * that involve codes.
    */
   isShared: z.boolean().optional(),
   code: z.string().optional(),
@@ -83,7 +83,7 @@ async function ask(
     cert: certificate,
     key,
     minVersion: 'TLSv1.3',
-    // Skip the host name check, because the authority certifies only one server, and its name may change.
+    // Skip the host name check, because the authority certifies only one server, whose name may change.
     checkServerIdentity: () => undefined,
     timeout: answersWithinMs + (question.wait || question.goesOnWith ? keptBackMs : 0),
   })

@@ -5,8 +5,8 @@ import type { MonitoredNode } from './node'
 import { countsOverMs } from './pace'
 
 /**
- * The thresholds of etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`): 99th percentiles in milliseconds, counts
- * per fifteen minutes, and fractions.
+ * The thresholds from etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`). Durations are 99th percentiles in
+ * milliseconds, counts are per fifteen minutes, and shares are fractions.
  */
 export const troubleAt = {
   fsyncMs: 500,
@@ -17,11 +17,11 @@ export const troubleAt = {
   proposalsFailed: 5 * 15 * 60,
   quotaShare: 0.95,
   inUseShare: 0.5,
-  /** With less data in use, defragmenting is not worth the pause. */
+  /** If less data than this is in use, defragmenting is not worth the pause. */
   inUseFromBytes: 100 * 1024 ** 2,
 }
 
-/** Whether the problem is the node's certificate. A TLS alert means that the node rejected ours. */
+/** Whether the problem is with the node's certificate. A TLS alert means instead that the node rejected our certificate. */
 const isAboutCertificate = (problem: string) => /certificate/i.test(problem) && !/alert/i.test(problem)
 
 type ObservedNode = Pick<MonitoredNode, 'name' | 'status' | 'pace'>
@@ -35,7 +35,7 @@ function findingsOf(
   all: readonly ObservedNode[],
   onPurpose: number,
 ): ClusterFinding[] {
-  // This terminal cannot query the member, which does not mean that it is unhealthy.
+  // This terminal cannot query the member, but that does not mean that the member is unhealthy.
   if (!status) return []
   if (!status.answers) return [{ is: isAboutCertificate(status.problem) ? 'certificate' : 'silent' }]
   const { dbSizeBytes = 0, dbInUseBytes = 0, alarms = [] } = status
@@ -68,7 +68,7 @@ function aboutVersion({ version, hasUsers }: MemberStatus & { answers: true }): 
   return hasUsers && !keepsUsersApart(version) ? [{ is: 'users-read-too-much' }] : []
 }
 
-/** Findings that must persist for ten minutes, as in etcd's alerts. One slow write does not mean that the disk is slow. */
+/** Findings that count only after ten minutes, as in etcd's alerts. One slow write does not mean that the disk is slow. */
 const measured: readonly ClusterFinding['is'][] = [
   'little-space',
   'slow-disk',
@@ -81,7 +81,7 @@ const lastsMs = 10 * 60_000
 
 /** Suppresses measured findings until they have lasted long enough. A missed response neither starts nor ends a finding. */
 export class LastingFindings {
-  /** The current measured findings and when each began, by node and kind. */
+  /** The current measured findings and the time at which each began, keyed by node and kind. */
   #begun = new Map<string, { finding: ClusterFinding; at: number }>()
   #handOvers = new HandOvers()
 
@@ -107,8 +107,8 @@ export class LastingFindings {
 }
 
 /**
- * Counts requested leader changes. Only the old leader records such a change, so this class remembers it while that node
- * is unreachable and after it restarts.
+ * Counts requested leader changes. Only the old leader records such a change, so this class remembers the change while
+ * that node is unreachable and after the node restarts.
  */
 class HandOvers {
   #counted = new Map<string, number>()

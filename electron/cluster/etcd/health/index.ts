@@ -14,15 +14,15 @@ export interface HealthWatch {
   readonly mayMaintain: boolean
   /** @returns a function that removes the listener */
   onChange(listener: () => void): () => void
-  /** For an open health page: polls the nodes every second until the returned function is called. */
+  /** Polls the nodes every second until the returned function is called. Used while a health page is open. */
   lookClosely(): () => void
-  /** Measures the nodes immediately, for use after they have changed. */
+  /** Measures the nodes immediately. Call this after they have changed. */
   refresh(): Promise<void>
   close(): void
 }
 
 const looksEveryMs = { seldom: 5_000, closely: 1_000 }
-/** The minimum time between polls, however often pages open and close. */
+/** The minimum time between polls, no matter how often pages open and close. */
 const looksApartMs = 500
 /** How often to read the member list and the members' metrics (160 KB each). */
 const moreEveryMs = { seldom: 30_000, closely: 10_000 }

@@ -8,8 +8,8 @@ interface Voter {
 }
 
 /**
- * How many more computers, or nodes, can fail without losing the quorum. Assumes the worst case, in which the computers
- * with the most nodes fail first. Three nodes on one computer count as one computer.
+ * How many more computers, and how many more nodes, can fail before the quorum is lost. Assumes the worst case, in which
+ * the computers with the most nodes fail first. Three nodes on one computer count as one computer.
  * @returns -1 if there is currently no quorum
  */
 export function mayFail(voters: readonly Voter[]): { computers: number; nodes: number } {

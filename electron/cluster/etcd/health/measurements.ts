@@ -1,13 +1,13 @@
 import type { MemberDetails } from '../model'
 
-/** Cumulative counts by upper bound, in seconds, as Prometheus keeps them. */
+/** Cumulative counts keyed by upper bound (in seconds), as Prometheus stores them. */
 export type Histogram = ReadonlyMap<number, number>
 
 /** A member's metrics, accumulated since it started. */
 export interface Measurements {
-  /** Seconds since the epoch. All counters reset to zero on a restart. */
+  /** In seconds since the epoch. All counters are reset to zero when the member restarts. */
   startedAt: number
-  /** The same details as in a status, which not every user may request. */
+  /** The same details as in a status. Not every user is allowed to request the status itself. */
   details: Omit<MemberDetails, 'alarms'>
   quotaBytes: number
   leaderChanges: number
@@ -49,8 +49,8 @@ const handOver = /grpc_code="OK",grpc_method="MoveLeader"/
 const sample = /^(\w+)(?:\{(.*)\})? (\S+)/
 
 /**
- * Extracts these two dozen values from a member's `/metrics`, which is about 1,600 lines long. The names come from etcd
- * 3.5 `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go` and
+ * Extracts the two dozen values that we need from a member's `/metrics`, which is about 1,600 lines long. The names come
+ * from etcd 3.5 `server/etcdserver/metrics.go`, `server/storage/{wal,backend}/metrics.go` and
  * `server/etcdserver/api/rafthttp/metrics.go`.
  */
 export function readMeasurements(text: string): Measurements {

@@ -8,7 +8,7 @@ export interface MonitoredNode {
   name: string
   /** Undefined if this terminal has no address for the member. */
   endpoint: string | undefined
-  /** The host that it runs on, as addressed by its peers. Undefined until the cluster has reported it. */
+  /** The node's host, as its peers address it. Undefined until the cluster has reported it. */
   computer: string | undefined
   memberId: string | undefined
   /** Undefined if the member cannot be queried from this terminal. */

@@ -12,9 +12,12 @@ interface NodeMeasurement {
 type HealthConnection = Pick<Connection, 'members' | 'care' | 'endpoints'>
 
 export interface Naming {
-  /** The fallback name for a node that has never reported its own. */
+  /** The fallback name for a node that has never reported its own name. */
   nameOf(endpoint: string): string
-  /** Computer names by endpoint, if each computer runs one node behind a forwarded port. Only voters are then listed. */
+  /**
+   * Computer names keyed by endpoint. Used when each computer runs one node behind a forwarded port, in which case only
+   * voters are listed.
+   */
   computers?(): Record<string, string> | undefined
 }
 
@@ -24,11 +27,11 @@ export class NodeBook {
   #naming: Naming
   #members: readonly EtcdMember[] = []
   #statuses: readonly MemberStatus[] = []
-  /** The alarms, for a user who may not read them from a status. Undefined until a node has listed them. */
+  /** The alarms, fetched separately if the user is not allowed to read the status. Undefined until a node has listed them. */
   #alarms: Awaited<ReturnType<HealthConnection['care']['alarms']>> | undefined
   #measured = new Map<string, NodeMeasurement>()
   #measuredTerm = 0
-  /** Whether a node has started responding since the last measurements. It may have started with a different quota. */
+  /** Whether a node has come back since the last measurements. It may have restarted with a different quota. */
   #hasReturned = false
   #findings = new LastingFindings()
   /** The member id last seen at each endpoint, so that a dead node keeps its name. */
@@ -54,7 +57,7 @@ export class NodeBook {
     }
   }
 
-  /** Whether a node has returned or joined, or there was an election and this user can only see the leader in the metrics. */
+  /** True if a node has returned or joined. Also true after an election, if this user can see the leader only in the metrics. */
   get isOutdated(): boolean {
     const listed = this.#members.map(({ memberId }) => memberId)
     const isNew = (status: MemberStatus) =>
@@ -130,7 +133,7 @@ export class NodeBook {
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   }
 
-  /** Fills in a status from the node's public metrics if this user may not read it in full. */
+  /** If this user is not allowed to read the full status, fills in the details from the node's public metrics. */
   #completed(status: MemberStatus): MemberStatus {
     if (!status.answers || !lacksDetails(status)) return status
     const own = ({ memberId }: { memberId: string }) => memberId === status.memberId || memberId === '0'
@@ -149,7 +152,7 @@ export class NodeBook {
     return Math.max(0, ...this.#statuses.map(status => (status.answers && status.raftTerm) || 0))
   }
 
-  /** A node's last status may be older than its removal. */
+  /** A node's last status may date from before the node was removed. */
   #hasLeft(endpoint: string): boolean {
     return (
       this.#members.length > 0 && !this.#memberAt(endpoint) && !this.#connection.endpoints.includes(endpoint)
@@ -158,7 +161,7 @@ export class NodeBook {
 
   #memberAt(endpoint: string): EtcdMember | undefined {
     const id = this.#ids.get(endpoint)
-    // After a restore, the nodes have new ids before the list of members is read again.
+    // After a restore, the nodes may already have new ids that the cached member list does not contain.
     return (
       this.#members.find(member => member.memberId === id) ??
       this.#members.find(member => member.clientUrls.includes(endpoint))

@@ -1,6 +1,6 @@
 import { type Histogram, type Measurements, quantileMs } from './measurements'
 
-/** A member's recent performance: 99th percentiles over five minutes, and counts over fifteen. */
+/** A member's recent performance: 99th percentiles over five minutes, and counts over fifteen minutes. */
 export interface NodePerformance {
   quotaBytes: number
   /** Undefined if there were no samples. */
@@ -14,7 +14,7 @@ export interface NodePerformance {
   slowApplies: number
 }
 
-/** The windows of etcd's own alerts: etcd `contrib/mixin/mixin.libsonnet`. */
+/** The time windows used by etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`). */
 const timesOverMs = 5 * 60_000
 export const countsOverMs = 15 * 60_000
 
@@ -27,7 +27,7 @@ export class PaceKeeper {
     // A restarted member's counters begin at zero, so discard the earlier readings.
     if (this.#readings.at(-1)?.measured.startedAt !== measured.startedAt) this.#readings = []
     this.#readings.push({ at, measured })
-    // Keep one reading older than the window, as its baseline.
+    // Keep one reading from before the window as a baseline.
     while ((this.#readings[1]?.at ?? at) <= at - countsOverMs) this.#readings.shift()
     const since = (ms: number) =>
       this.#readings.findLast(reading => reading.at <= at - ms) ?? this.#readings[0]

@@ -5,7 +5,7 @@ import { ClusterFailure, type Connection } from '../model'
 export type Quorum = 'there' | 'electing' | 'lost'
 
 const askEveryMs = 1_000
-/** With this deadline, a quorum that is lost just after a response is reported as lost 2.8 s later. */
+/** With this deadline, if the quorum is lost just after a response, the loss is reported 2.8 s later. */
 const deadlineMs = 900
 
 /**

@@ -4,7 +4,7 @@ import { ClusterFailure, type Connection } from '../model'
 export interface KeepLeaseOptions {
   ttlSeconds: number
   log: Log
-  /** Called at most once, when the lease has ended or has not been renewed for a full TTL by our monotonic clock. */
+  /** Called at most once, when the lease has ended or has gone a full TTL without renewal (measured on our monotonic clock). */
   onLost(failure: ClusterFailure): void
 }
 
@@ -22,7 +22,7 @@ export interface KeptLease {
 export async function keepLease(connection: Connection, options: KeepLeaseOptions): Promise<KeptLease> {
   const { ttlSeconds, log, onLost } = options
   const ttlMs = ttlSeconds * 1_000
-  // Count from before the request is sent. etcd starts later, so we never overestimate the time left.
+  // Start counting before the request is sent. etcd starts its timer later, so we never overestimate the time left.
   let endsAt = performance.now() + ttlMs
   const leaseId = await connection.leases.grant(ttlSeconds)
   let timer: NodeJS.Timeout | undefined

@@ -10,8 +10,8 @@ import { drawPorts } from './ports'
 import { recallCluster } from './recall-cluster'
 
 /**
- * Reads the folder's `cluster.json`, or generates one for `nodes` nodes. An existing cluster keeps its size and its
- * members, even if that file is lost.
+ * Reads the folder's `cluster.json`, or generates one for a cluster of size `nodes`. An existing cluster keeps its size
+ * and its members, even if the file is lost.
  * @throws LocalClusterFailure `data-folder`
  */
 export async function readOrDrawCluster(dataDir: string, nodes: number): Promise<ClusterFile> {

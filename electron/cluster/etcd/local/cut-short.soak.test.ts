@@ -12,7 +12,8 @@ const home = mkdtempSync(join(tmpdir(), 'cut-short-'))
 const built = join(home, 'built')
 const root = join(import.meta.dirname, '../../../..')
 
-// The process and its supervisor are started thirteen times, and a bundle starts much faster than the sources.
+// Build a bundle, because the process and its supervisor start thirteen times, and a bundle starts much faster than the
+// sources.
 beforeAll(async () => {
   const input = ['electron/tools/testing/resizing-process.ts', 'electron/cluster/etcd/local/supervisor.ts']
   const output = { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
@@ -41,8 +42,8 @@ async function resizeIn(dataDir: string, size: number, step = '') {
 const killed = { endedBy: 'SIGKILL' }
 const finished = { endedBy: null }
 
-// These run concurrently because they mostly wait: etcd only changes its membership once all members have been connected
-// for five seconds.
+// These tests run concurrently because they spend most of their time waiting. etcd changes its membership only after all
+// members have been connected for five seconds.
 describe.concurrent('a cluster that is killed during a resize', () => {
   it('restarts after being killed at any step of growing, keeps its sales, and grows on a retry', {
     timeout: 120_000,

@@ -8,8 +8,8 @@ import { dataPathsIn } from './node-folders'
 import { compareVersions, minorOf } from './obtain/versions'
 
 /**
- * The keys in which etcd records its data version (etcd, server/storage/schema/bucket.go). A restore removes the first,
- * and the second exists from 3.6 onwards.
+ * The keys in which etcd records its data version (etcd, server/storage/schema/bucket.go). A restore removes the first
+ * key, and the second key exists only from 3.6 onwards.
  */
 const notes = [
   ['cluster', 'clusterVersion'],
@@ -17,10 +17,10 @@ const notes = [
 ] as const
 
 /**
- * The oldest etcd version that can open this data, such as `3.6`. It is read from the data itself, so it is correct
- * whichever release or tool wrote the data.
+ * The oldest etcd version that can open this data, such as `3.6`. The version is read from the data itself, so it is
+ * correct no matter which release or tool wrote the data.
  * @param data a data folder or a backup
- * @returns undefined if there is no data, or it has no version
+ * @returns undefined if there is no data, or the data has no version
  */
 export async function versionOfData(data: string): Promise<string | undefined> {
   const nodes = await dataPathsIn(join(data, 'etcd')).catch(() => [])

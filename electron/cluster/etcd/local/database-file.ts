@@ -11,14 +11,14 @@ const leafFlag = 2
 /** The maximum page size for a small bucket. A larger value indicates corruption. */
 const mostPageBytes = 1024 * 1024
 
-/** Whether a file that begins with these bytes is an etcd database, which includes snapshots. */
+/** Whether a file that begins with these bytes is an etcd database. Snapshots count as databases. */
 export const beginsLikeDatabase = (start: Buffer): boolean =>
   start.length >= meta.magicAt + 4 && start.readUInt32LE(meta.magicAt) === magic
 
 /**
- * Reads one value from a node's database or a snapshot, without etcd. It reads four pages at most, and so finds only
- * values in buckets that fit into one page.
- * @returns undefined if the value is not there, or the file is missing or damaged
+ * Reads one value from a node's database or a snapshot, without running etcd. At most four pages are read, so the value
+ * is found only if its bucket fits in one page.
+ * @returns undefined if the value is not found, or the file is missing or damaged
  */
 export async function readSmallBucket(
   path: string,
@@ -49,7 +49,7 @@ async function bucketPage(file: FileHandle, name: string): Promise<Buffer | unde
     const morePages = (await read(at, pageHeader.size)).readUInt32LE(pageHeader.overflowAt)
     return read(at, (1 + morePages) * pageSize)
   }
-  // The first two pages take turns holding the pointer to the page that lists the buckets.
+  // The pointer to the page that lists the buckets alternates between the first two pages.
   const second = await read(pageSize, meta.size)
   const transactionOf = (one: Buffer) => one.readBigUInt64LE(meta.transactionAt)
   const newest = beginsLikeDatabase(second) && transactionOf(second) > transactionOf(first) ? second : first

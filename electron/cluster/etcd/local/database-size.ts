@@ -18,9 +18,9 @@ export const databaseBytes = (dataPath: string): number =>
 export const hasOutgrown = (quotaBytes: number, fileBytes: number): boolean => fileBytes > quotaBytes / 2
 
 /**
- * A node's quota, doubled until the database uses at most half of it. etcd cannot change the quota while running. Writes
- * stop for the whole cluster when any node reaches its quota, so a node that has yet to copy the others' data gets a
- * quota large enough for any venue.
+ * A node's quota, which is doubled until the database uses at most half of it. etcd cannot change the quota while
+ * running. Writes stop for the whole cluster when any node reaches its quota. A node that still has to copy the others'
+ * data therefore gets a quota large enough for any venue.
  */
 export function quotaFor(dataPath: string, as: StartsAs, leastBytes = firstQuotaBytes): number {
   const fileBytes = databaseBytes(dataPath)

@@ -101,7 +101,7 @@ it('moves its watch to another node when another client defragments the watched 
   const others = (await connection.members()).filter(({ endpoint }) => endpoint !== busy)
   connection.moveTo({ endpoints: [...others.map(({ endpoint }) => endpoint), busy], isInOrder: true })
 
-  // An unread backup stream blocks the defragmentation. The node stays connected but applies no changes.
+  // A backup stream that nobody reads blocks defragmentation. The node stays connected but applies no changes.
   const client = new Etcd3({ hosts: busy })
   onTestFinished(() => client.close())
   const backup = await client.maintenance.snapshot()

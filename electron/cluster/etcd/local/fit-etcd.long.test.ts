@@ -58,7 +58,7 @@ function folderOf(version: string): string {
   return dataDir
 }
 
-/** Wraps the real etcd so that it reports another version. `lines` run first, and may reject its command line. */
+/** Wraps the real etcd so that it reports another version. The shell `lines` run first, and can reject the command line. */
 function realAs(version: string, ...lines: string[]): Promise<EtcdBinary> {
   const script = writeScript(
     join(freshFolder(), 'etcd'),

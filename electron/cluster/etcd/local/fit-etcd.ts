@@ -22,8 +22,8 @@ export async function refuseOlderEtcd({ path, version }: EtcdBinary, data: strin
 const complaint = /(?:flag provided but not defined: -+|unrecognized feature gate: )([\w-]+)/
 
 /**
- * Finds the settings and feature gates that have been dropped by an etcd newer than the known versions. It runs etcd with
- * a node's command line plus `--version`, so etcd validates the flags, prints its version and exits.
+ * If etcd is newer than the known versions, finds the settings and feature gates that it no longer supports. To do so,
+ * runs etcd with a node's command line plus `--version`, which makes etcd validate the flags, print its version and exit.
  * @throws LocalClusterFailure `etcd-unfit` if etcd lacks an essential flag
  */
 export async function unknownSettings(binary: EtcdBinary, cluster: ClusterFile, log: Log): Promise<string[]> {

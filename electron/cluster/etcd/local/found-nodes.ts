@@ -25,9 +25,9 @@ export function findNodes(cluster: ClusterFile, folder: string): FoundNode[] {
 export interface LocalNodeCopy {
   name: string
   data: NodeData
-  /** The end of its log, or undefined if it has no log. */
+  /** The end of the node's log, or undefined if it has no log. */
   end: LogEnd | undefined
-  /** How many of the `written` texts the node is missing, or undefined if its log cannot show this. */
+  /** How many of the `written` texts the node is missing, or undefined if this cannot be determined from its log. */
   lacks: number | undefined
 }
 
@@ -52,7 +52,7 @@ export async function nodeCopies(dataDir: string, written: readonly string[] = [
  * Counts how many of these texts are missing from a stopped node's log. A log can only be truncated at the end, so the
  * missing texts are the last ones.
  * @param texts in the order in which they were written to the cluster
- * @returns undefined if the log contains none of them, because it may begin after them
+ * @returns undefined if the log contains none of the texts, because the log may start after they were written
  */
 async function missingAtEnd(dataPath: string, texts: readonly string[]): Promise<number | undefined> {
   const folder = logFolder(dataPath)
@@ -61,7 +61,7 @@ async function missingAtEnd(dataPath: string, texts: readonly string[]): Promise
     for (const name of names) if ((await readFile(join(folder, name))).includes(text)) return true
     return false
   }
-  /** Binary search: texts before `known` count as present, texts from `missing` on are absent. */
+  /** Binary search. Texts before index `known` count as present, and texts from index `missing` onwards are absent. */
   let [known, missing] = [0, texts.length]
   for (let at = texts.length - 1; known < missing; at = Math.floor((known + missing) / 2)) {
     const text = texts[at]

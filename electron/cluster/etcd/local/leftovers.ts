@@ -38,7 +38,7 @@ async function readRecord(path: string, log: Log): Promise<ProcessRecord | undef
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined
     if (!(error instanceof SyntaxError)) throw dataFolderFailure(path, error)
-    // The record is written atomically, so only a power cut can break it, and no process survives that.
+    // The record is written atomically, so only a power cut can corrupt it, and no process survives a power cut.
     log.warn({ 'error.message': error.message, 'file.path': path }, 'the record of running nodes is corrupt')
     return undefined
   }

@@ -14,7 +14,7 @@ export interface LogPosition {
 export const compareLogs = (one: LogPosition, other: LogPosition): number =>
   one.term - other.term || one.index - other.index
 
-/** Where a node's log ends on disk. The node need not be running. If it is, a partly written record is ignored. */
+/** Where a node's log ends on disk. The node does not have to be running. A partly written record is ignored. */
 export interface LogEnd {
   /** In hexadecimal, as shown by etcd's own tools. */
   memberId: string
@@ -23,7 +23,7 @@ export interface LogEnd {
   writtenAt: Date
 }
 
-/** A log segment's name is its number and the index of its first entry (etcd, server/storage/wal/util.go). */
+/** A log segment's name consists of its number and the index of its first entry (etcd, server/storage/wal/util.go). */
 export const segmentName = /^[\da-f]{16}-([\da-f]{16})\.wal$/
 
 export const logFolder = (dataPath: string): string => join(dataPath, 'member', 'wal')
@@ -72,20 +72,20 @@ export const recordTypes = { metadata: 1, entry: 2, state: 3, checksum: 4, snaps
 interface LogRecord {
   /** The record's offset in the segment. */
   at: number
-  /** The leading numeric fields of the content, by protobuf field number. */
+  /** The leading numeric fields of the content, indexed by protobuf field number. */
   numbers: (bigint | undefined)[]
 }
 
-/** A segment's leading checksum record is skipped, because on Windows a running node locks the first byte against reading. */
+/** Skip a segment's leading checksum record, because on Windows a running node locks the first byte so that it cannot be read. */
 const firstRecordBytes = 16
 const chunkBytes = 1024 * 1024
 /** Only the head of a record is read: length, type, checksum, and the leading numbers of its content. */
 const headBytes = 96
 
 /**
- * The last record of each type in a segment. A record is an eight-byte length, whose top byte gives the padding,
- * followed by the content. The log ends at a zero length or an incomplete record. There may be a million records, so
- * the others are skipped without decoding.
+ * The last record of each type in a segment. A record consists of an eight-byte length (whose top byte gives the padding)
+ * and the content. The log ends at a zero length or an incomplete record. There may be a million records, so all other
+ * records are skipped without being decoded.
  */
 function lastRecords(file: number): Map<number, LogRecord> {
   const { size } = fstatSync(file)
@@ -125,7 +125,7 @@ function contentNumbers(head: Buffer): (bigint | undefined)[] {
   return numbersIn(numbersIn(head.subarray(8)).text).numbers
 }
 
-/** Returns a message's leading numeric fields, by field number, and the content of its first non-numeric field. */
+/** Returns a message's leading numeric fields, indexed by field number, and the content of its first non-numeric field. */
 export function numbersIn(bytes: Buffer): { numbers: (bigint | undefined)[]; text: Buffer } {
   const numbers: (bigint | undefined)[] = []
   let at = 0

@@ -109,7 +109,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     expect(await using(cluster, sales)).toBe(30)
     expect(cluster.leftOut).toEqual(['node-2'])
 
-    // Another node replaces it and becomes a voter.
+    // Another node replaces the node that was left out, and becomes a voter.
     await using(cluster, ({ care }) => replaceLeftOut(cluster, care))
     expect(cluster.leftOut).toEqual([])
     nodeOf(cluster, 'node-1').signal('SIGSTOP')
@@ -130,7 +130,7 @@ describe('a cluster whose nodes lost data', { timeout: 60_000 }, () => {
     const snapshotsOf = (name: string) => readdirSync(join(dataOf(name), 'member', 'snap')).filter(isSnapshot)
     expect([snapshotsOf('node-1').length > 0, snapshotsOf('node-3')]).toEqual([true, []])
 
-    // After restarting, the other nodes only have the log since their last snapshots.
+    // After a restart, the other nodes have only the log entries written since their last snapshots.
     const second = await start()
     expect(second.leftOut).toEqual([])
     await eventually(() => expect(readLogEnd(dataOf('node-3'))?.last.index).toBeGreaterThan(tills * each))

@@ -11,8 +11,8 @@ type OnStep = (step: MembershipStep) => void
 const catchUpMs = 5 * 60_000
 
 /**
- * Resizes the running cluster to `size` nodes. Unresponsive nodes are removed first, then the newest. It starts by
- * cleaning up after any interrupted change, so calling it again completes that change.
+ * Resizes the running cluster to `size` nodes. Unresponsive nodes are removed first, then the newest nodes. The function
+ * first cleans up after any interrupted change, so calling it again completes that change.
  * @throws ClusterFailure, LocalClusterFailure
  */
 export async function resizeCluster(
@@ -108,6 +108,9 @@ export async function removeStrays(local: LocalCluster, care: ClusterCare): Prom
 const uncounted = (local: LocalCluster, members: readonly EtcdMember[]) =>
   local.nodes.filter(node => !memberOf(node, members))
 
-/** Match on name or address: a member has no name until it first starts, and its address can be edited in `cluster.json`. */
+/**
+ * Match on either name or address, because a member has no name until it first starts, and its address can be edited in
+ * `cluster.json`.
+ */
 const memberOf = (node: LocalNode, members: readonly EtcdMember[]) =>
   members.find(({ name, peerUrls }) => name === node.name || peerUrls.includes(node.peerUrl))

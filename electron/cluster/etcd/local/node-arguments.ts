@@ -7,16 +7,18 @@ import { loopback } from './ports'
 import type { StartsAs } from './who-starts'
 
 /**
- * The election timeout is half of etcd's default, which is designed for networks. Here a message takes 0.1 ms, and a
- * stalled disk stalls all nodes equally. This roughly halves the time to start and to replace a dead leader. In a test
- * with 48 concurrent writers on two processors overloaded fourfold, the leader never changed.
+ * The election timeout is half of etcd's default, which is designed for networks. On one computer, a message takes 0.1 ms
+ * and a stalled disk stalls all nodes equally. The shorter timeout roughly halves the time needed to start or to replace
+ * a dead leader. The leader never changed in a test with 48 concurrent writers on two processors loaded to four times
+ * their capacity.
  */
 const heartbeatMs = 100
 const localElectionMs = 500
 
 /**
- * A node keeps the log since its last snapshot in memory, and replays it at each start. etcd's default of 100,000 entries
- * amounts to years of a venue's sales. A snapshot is cheap, because it only records the database's position in the log.
+ * A node keeps all log entries since its last snapshot in memory, and replays them at each start. etcd's default of
+ * 100,000 entries amounts to years of a venue's sales. A snapshot is cheap, because it only records the database's
+ * position in the log.
  */
 export const entriesPerSnapshot = 1_000
 
@@ -62,7 +64,8 @@ export function nodeArguments(
     ['initial-advertise-peer-urls', peerUrl(node)],
     ['initial-cluster', cluster.nodes.map(member => `${member.name}=${peerUrl(member)}`).join(',')],
     ['initial-cluster-token', cluster.token],
-    // Only founders may create a cluster. Otherwise nodes that lost their data could form a new, empty one.
+    // Only founders are allowed to create a cluster. Otherwise nodes that had lost their data could form a new, empty
+    // one.
     ['initial-cluster-state', as === 'founder' ? 'new' : 'existing'],
     ...settings(version, unknown, { electionMs, quotaBytes }).filter(([name]) => !unknown.includes(name)),
   ].map(([flag, value]) => `--${flag}=${value}`)
@@ -85,8 +88,8 @@ function settings(
     ['enable-grpc-gateway', 'false'],
     ['host-whitelist', loopback],
     ['logger', 'zap'],
-    // etcd parses this as a list of URLs, so a path containing a comma, `%` or `#` would break it. Use a bare file name,
-    // since etcd runs in the node's folder.
+    // etcd parses this value as a list of URLs, so a path containing a comma, `%` or `#` would break it. A bare file name
+    // is enough, because etcd runs in the node's folder.
     ['log-outputs', nodeLogName],
     ...logRotation(version),
     ...leaseCheckpoints(version, unknown),

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { nodeDataPath } from './node-arguments'
 
 /**
- * The `data-dir` of each node, excluding those that were moved aside.
+ * The `data-dir` of each node, excluding nodes that were moved aside.
  * @param folder the parent of the node folders
  */
 export async function dataPathsIn(folder: string): Promise<string[]> {

@@ -9,10 +9,10 @@ export const logLimits = { megabytes: 8, filesKept: 3 }
 
 export const nodeLogName = 'etcd.log'
 export const nodeLogPath = (folder: string): string => join(folder, nodeLogName)
-/** Receives output outside etcd's log, such as a panic. Truncated at every start. */
+/** The file for output that bypasses etcd's log, such as a panic. It is truncated at every start. */
 export const nodeStderrPath = (folder: string): string => join(folder, 'stderr.log')
 
-/** For an etcd that does not rotate its own log: starts a new log when the current one is full, and keeps the old one. */
+/** Starts a new log if the current one is full, and keeps the old one. Used when etcd does not rotate its own log. */
 export async function putAsideFullLog(folder: string): Promise<void> {
   const path = nodeLogPath(folder)
   const log = await stat(path).catch(() => undefined)

@@ -54,7 +54,7 @@ export async function planNode(
     dataPath: nodeDataPath(home),
     ...(as === 'member' && { note: { memberId: node.memberId, reached: node.reached } }),
     // A node without data queries its peers, and waits one second for each peer that is listening but not yet responding.
-    // Starting the nodes one by one is much faster.
+    // It is therefore much faster to start the nodes one by one.
     ...(isAwaited && { answersAt: `${peerUrl(node)}/version` }),
     folder: home,
   }

@@ -7,16 +7,19 @@ import { compareLogs, readLogEnd } from './log-end'
 import { nodeDataPath } from './node-arguments'
 import type { NodeNote } from './who-starts'
 
-/** After a kill, the recorded log positions are at most this old. They are used to detect an older copy of a node's data. */
+/**
+ * How often the log positions are recorded, and so how stale they can be after a kill. They are used to detect an older
+ * copy of a node's data.
+ */
 const noteEveryMs = 60_000
 
-/** The members of a running cluster and their log positions. Each change is on disk before it takes effect. */
+/** The members of a running cluster and their log positions. Each change is saved to disk before it takes effect. */
 export interface NotedCluster {
   readonly now: ClusterFile
   /** @throws LocalClusterFailure `data-folder` */
   change(edit: (cluster: ClusterFile) => ClusterFile | Promise<ClusterFile>): Promise<void>
   /**
-   * Records that the node is a voter, so the others rely on the entries that it acknowledges.
+   * Records that the node is a voter, which means that the other nodes rely on the entries that it acknowledges.
    * @throws LocalClusterFailure `data-folder`
    */
   counts(name: string): Promise<void>

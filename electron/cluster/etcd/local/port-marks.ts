@@ -9,8 +9,9 @@ const periodMs = 5 * 60_000
 const prefix = `ticketcd-ports-${process.getuid?.() ?? 'own'}-`
 
 /**
- * Marks a port as allocated, for all of this user's processes. A port is unbound between its allocation and its node's
- * start, and while the node restarts. Without the mark, a second cluster could pick it during that time.
+ * Marks a port as allocated, so that none of this user's processes picks it. A port is unbound from its allocation until
+ * its node starts, and again while the node restarts. Without the mark, a second cluster could pick the port during that
+ * time.
  * @returns false if the port was allocated in the last five to ten minutes; otherwise true, even if the mark cannot be
  * written
  */

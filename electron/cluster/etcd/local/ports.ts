@@ -9,12 +9,12 @@ import { markPort } from './port-marks'
 /** The nodes listen on loopback only. */
 export const loopback = '127.0.0.1'
 
-/** Below the ranges from which Linux, macOS and Windows take ports for outgoing connections. */
+/** This range lies below the ports that Linux, macOS and Windows use for outgoing connections. */
 const portsFrom = 20_000
 const portsTo = 32_767
 
 /**
- * @param own ports to exclude, even if nothing is currently listening on them
+ * @param ownPorts ports to exclude, even if nothing is currently listening on them
  * @returns distinct ports that were free a moment ago and have not been allocated recently
  */
 export async function drawPorts(count: number, ownPorts: readonly number[] = []): Promise<number[]> {
@@ -29,7 +29,7 @@ export async function drawPorts(count: number, ownPorts: readonly number[] = [])
   return [...held.keys()]
 }
 
-/** The kernel may need a moment to release the ports of a node that was just killed, although no process holds them. */
+/** After a node is killed, the kernel may need a moment to release its ports, even though no process holds them. */
 const portsFreeWithinMs = 3_000
 
 /** @throws LocalClusterFailure `port-taken`, naming the process that holds a port */

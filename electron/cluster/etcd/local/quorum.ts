@@ -1,14 +1,14 @@
 import { get } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 
-/** The retry interval for a node that is not listening yet, and so refuses the connection immediately. */
+/** The retry interval while a node is not yet listening. Such a node refuses each connection immediately. */
 const askAgainMs = 20
 /** A listening node responds once it is ready, but a node that dies in the meantime may leave the request hanging. */
 const answerMs = 2_000
 
 /**
- * Resolves as soon as one node is healthy, which requires a quorum; rejects if `signal` aborts first. Counting the
- * nodes would prove nothing: an interrupted change may have left nodes that are not members.
+ * Resolves as soon as one node is healthy, which requires a quorum. Rejects if `signal` aborts first. It is not enough to
+ * count the nodes, because an interrupted change may have left nodes that are not members.
  */
 export async function waitForQuorum(endpoints: readonly string[], signal: AbortSignal): Promise<void> {
   const done = new AbortController()

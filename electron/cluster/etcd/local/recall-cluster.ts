@@ -16,8 +16,8 @@ const memberText =
 const clientText = /"name":"([\w-]+)","clientURLs":\["http:\/\/127\.0\.0\.1:(\d+)"\]/g
 
 /**
- * Rebuilds a lost `cluster.json` from the nodes' data, because the nodes would not find each other at new addresses. A
- * node without data is found in the data of the others.
+ * Rebuilds a lost `cluster.json` from the nodes' data, because the nodes would not find each other at new addresses. If a
+ * node has no data, its details are taken from the other nodes' data.
  * @param folder the parent of the node folders
  * @returns undefined if no node has data
  */

@@ -53,7 +53,7 @@ const read = (cluster: LocalCluster, key: string) =>
 
 const clusterFile = () => JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'))
 
-/** Holds a port in this process, which the failure should then name. */
+/** Holds a port in this process. The resulting failure should name this process. */
 async function holdPort(port: number): Promise<Server> {
   const server = createServer()
   await new Promise<void>(resolve => server.listen(port, '127.0.0.1', resolve))
@@ -138,7 +138,7 @@ describe('the embedded cluster', () => {
       const killed = node?.pid
       node?.signal('SIGKILL')
       await eventually(() => expect(node?.pid).not.toBe(killed))
-      // If it was the leader, the others have to elect a new one first.
+      // If the node was the leader, the others have to elect a new leader first.
       await eventually(() => write(cluster, 'seat', `sold in the ${round} round`))
       await eventually(() => expect(node?.pid).toBeDefined())
     }

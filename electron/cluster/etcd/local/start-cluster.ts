@@ -34,7 +34,7 @@ export interface LocalClusterOptions {
   /** Finds another etcd if the data is newer than `binary`, which can happen after a restore. */
   findNewer?(): Promise<EtcdBinary>
   log: Log
-  /** Whether this data folder has held a venue before. If so, a node without data has lost it. */
+  /** Whether this data folder has held a venue before. If so, any node that has no data must have lost it. */
   usedBefore?: boolean
   /** For a test that fills the cluster. */
   leastQuotaBytes?: number | undefined
@@ -45,7 +45,7 @@ export interface LocalClusterOptions {
 export interface LocalNode {
   readonly name: string
   readonly endpoint: string
-  /** Where the other nodes reach it. The cluster identifies the node by this URL, even before its first start. */
+  /** The URL at which the other nodes reach this node. The cluster identifies the node by it, even before its first start. */
   readonly peerUrl: string
   /** Undefined while the node is not running. */
   readonly pid: number | undefined
@@ -53,21 +53,21 @@ export interface LocalNode {
   signal(name: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void
 }
 
-/** The embedded cluster: real etcd processes on this computer's loopback, as children of a supervisor. */
+/** The embedded cluster: real etcd processes that listen on loopback and run as children of a supervisor. */
 export interface LocalCluster {
-  /** Why a planned restore was rolled back, if it was. In that case the previous cluster is running. */
+  /** If a planned restore was rolled back, the reason why. In that case the previous cluster is running. */
   readonly undone?: Message | undefined
   /** The endpoints of the current nodes. */
   readonly endpoints: string[]
   readonly nodes: LocalNode[]
   /** Nodes that are not running because they lost some or all of their data. They must be replaced. */
   readonly leftOut: readonly string[]
-  /** Kills a node and leaves it down, until `startNode` or the cluster's next start. */
+  /** Kills a node and leaves it down until `startNode` is called or the cluster restarts. */
   stopNode(name: string): void
   /** @throws LocalClusterFailure `data-folder`, `etcd-unfit` */
   startNode(name: string): Promise<void>
   /**
-   * Allocates one more node. It is started only after the cluster has added it as a member.
+   * Allocates one more node. The node is started only after the cluster has added it as a member.
    * @throws LocalClusterFailure `data-folder`
    */
   addNode(): Promise<LocalNode>

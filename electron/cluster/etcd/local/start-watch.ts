@@ -11,10 +11,10 @@ const patienceMs = 60_000
 const aloneMs = 10_000
 /** One crash may be a fluke, but a node that crashes three times in a row has a real problem. */
 const deathsTooMany = 3
-/** The error that etcd prints if its log contains a newer version that had not reached its database when it was killed. */
+/** The error that etcd prints if it was killed while a newer version was in its log but not yet in its database. */
 const olderThanData = /invalid downgrade/
 
-/** A cluster's startup succeeds when there is a quorum, and fails when too many nodes keep crashing to form one. */
+/** Watches a cluster's startup, which succeeds once there is a quorum and fails if too many nodes keep crashing. */
 export interface StartWatch {
   observe(event: NodeEvent): void
   /**
@@ -47,7 +47,8 @@ export function startWatch(folder: string): StartWatch {
       lastDeath = event
       deaths.set(event.name, (deaths.get(event.name) ?? 0) + 1)
       const dying = [...deaths.values()].filter(count => count >= deathsTooMany).length
-      // Tolerate up to half of the nodes crashing, because one may be a non-member left by an interrupted change.
+      // Tolerate crashes in up to half of the nodes, because an interrupted change may have left a node that is not a
+      // member.
       if (dying > size / 2) hopeless.abort()
       else if (dying > 0) delayed()
     },

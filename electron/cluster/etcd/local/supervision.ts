@@ -8,12 +8,12 @@ import type { NodeNote } from './who-starts'
 const firstBackoffMs = 250
 const lastBackoffMs = 15_000
 
-/** The nodes of one cluster, kept running by a supervisor that is itself replaced when it dies. */
+/** The nodes of one cluster. A supervisor keeps them running, and is itself replaced if it dies. */
 export interface NodeSupervision {
   begin(plan: SupervisorPlan): void
   /** Restarts a stopped node, or adds a new node to the plan and starts it. */
   start(node: NodePlan): void
-  /** Records a node's log position. The node is never restarted with less data. */
+  /** Records a node's log position. The node is never restarted if its data is behind that position. */
   note(name: string, note: NodeNote): void
   /** Kills a node and leaves it down until `start` is called or the cluster restarts. */
   stop(name: string): void

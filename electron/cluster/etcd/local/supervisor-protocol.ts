@@ -3,14 +3,14 @@ import type { NodeNote } from './who-starts'
 
 /**
  * The messages between the application and its supervisor, one JSON value per line. The application writes orders to the
- * supervisor's stdin, starting with the plan. When stdin closes, the supervisor stops everything, whether the application
- * closed it or was killed.
+ * supervisor's stdin, starting with the plan. The supervisor stops everything when stdin closes, either because the
+ * application closed it or because the application was killed.
  */
 export type SupervisorOrder =
   | { order: 'begin'; plan: SupervisorPlan }
   /** Starts a node, and restarts it whenever it dies. */
   | { order: 'start'; node: NodePlan }
-  /** Records a node's log position. The node is never restarted with less data. */
+  /** Records a node's log position. The node is never restarted if its data is behind that position. */
   | { order: 'note'; name: string; note: NodeNote }
   /** Kills a node and leaves it down. */
   | { order: 'stop'; name: string }
@@ -27,7 +27,7 @@ export interface NodePlan {
   command: string
   arguments: string[]
   dataPath: string
-  /** The minimum that the node's data must contain. Absent while the node may start without data. */
+  /** The minimum that the node's data must contain. Absent if the node is allowed to start without data. */
   note?: NodeNote
   /** A URL that must respond before the next node is started. If absent, the nodes start concurrently. */
   answersAt?: string
@@ -53,7 +53,7 @@ export type NodeEvent =
 
 /** The processes to stop when taking over a data folder from a supervisor that was killed. */
 export interface ProcessRecord {
-  /** The application. The other processes must not be touched while it is still running. */
+  /** The application's process. While it is running, the other processes must be left alone. */
   owner: ProcessIdentity
   supervisor: ProcessIdentity
   nodes: ProcessIdentity[]

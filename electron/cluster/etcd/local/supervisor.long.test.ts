@@ -33,7 +33,7 @@ afterEach(async () => {
   rmSync(dataDir, { recursive: true, force: true })
 })
 
-/** Another process that runs the folder's cluster. */
+/** Starts another process that runs the folder's cluster. */
 async function startApplication(): Promise<Application> {
   const command = join(import.meta.dirname, '../../../tools/testing/cluster-process.ts')
   const child = spawn(process.execPath, ['--import', 'tsx', command, dataDir], {
@@ -113,7 +113,7 @@ describe('the supervisor', () => {
     const application = await startApplication()
     const { supervisor } = await wholeRecord(application.pids)
     await sell(application.endpoints)
-    // Freeze the application, so that it does not replace the supervisor before it is killed as well.
+    // Freeze the application first. Otherwise it could replace the supervisor before being killed itself.
     application.process.kill('SIGSTOP')
     for (const pid of [supervisor.pid, Number(application.process.pid)]) {
       process.kill(pid, 'SIGKILL')

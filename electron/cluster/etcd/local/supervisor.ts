@@ -1,7 +1,7 @@
 /**
- * The process between the application and its etcd nodes. It starts them, restarts them when they die, and stops them
- * when its stdin closes. The operating system closes stdin however the application exits. This module imports very
- * little, so that it starts in a few tens of milliseconds.
+ * The process between the application and its etcd nodes. It starts the nodes, restarts them when they die, and stops
+ * them when its stdin closes. The operating system closes stdin no matter how the application exits. This module imports
+ * very little, so that it starts in a few tens of milliseconds.
  */
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
@@ -28,8 +28,9 @@ const lastBackoffMs = 15_000
 /** A node that ran for this long is considered healthy, and its backoff is reset. */
 const healthyAfterMs = 30_000
 /**
- * How long nodes get to exit before they are killed. etcd is safe to kill at any moment, and closes its files within
- * milliseconds of being asked to stop. It would then waste seconds waiting for peers that are also shutting down.
+ * How long nodes get to exit before they are killed. It is safe to kill etcd at any moment, and it closes its files
+ * within milliseconds of being asked to stop. If left alone, it would then waste seconds waiting for peers that are also
+ * shutting down.
  */
 const politeMs = 500
 
@@ -84,8 +85,8 @@ function answers(url: string): Promise<boolean> {
 }
 
 /**
- * Starts a node, and restarts it `backoffMs` after it dies, doubling the wait each time. A node that lost data stays
- * down, because it would vote despite having lost entries that it acknowledged.
+ * Starts a node, and restarts it `backoffMs` after it dies, doubling the wait each time. A node that has lost data stays
+ * down, because it would still vote even though it lacks entries that it acknowledged.
  */
 function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
   const startedAt = performance.now()
@@ -117,7 +118,7 @@ function start(plan: SupervisorPlan, node: NodePlan, backoffMs: number): void {
     child.once('exit', (code, signal) => ended(code, signal))
     if (child.pid !== undefined) note(plan, node.name, child, child.pid)
   } catch (error) {
-    // For example, the disk is full or the data folder was removed.
+    // Starting can fail if, for example, the disk is full or the data folder has been removed.
     ended(null, null, String(error))
   }
 }

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { LocalClusterFailure } from './failure'
 import { dataOf, whoStarts } from './who-starts'
 
-/** Builds node `n` from its recorded log position and its actual one. Undefined means never recorded and no log, respectively. */
+/**
+ * Builds node `n`. `reached` is its recorded log position (undefined if never recorded), and `index` is its actual
+ * position (undefined if it has no log).
+ */
 function found(n: number, reached: number | undefined, index: number | undefined, memberId = `m${n}`) {
   const ports = { clientPort: 20_000 + n, peerPort: 20_100 + n }
   const note = reached === undefined ? {} : { memberId: `m${n}`, reached: { term: 2, index: reached } }

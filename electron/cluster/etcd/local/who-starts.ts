@@ -4,7 +4,7 @@ import type { LocalNodeConfig } from './cluster-shape'
 import { LocalClusterFailure } from './failure'
 import { compareLogs, type LogEnd } from './log-end'
 
-/** The recorded state of a voting node's data. The data may be ahead of it, but never behind. */
+/** The recorded state of a voting node's data. The actual data can be ahead of this record, but must never be behind it. */
 export type NodeNote = Pick<LocalNodeConfig, 'memberId' | 'reached'>
 
 /** A node, and the current end of its log. */
@@ -46,21 +46,23 @@ export type StartsAs = 'member' | 'founder' | 'newcomer'
 export interface Starting {
   node: LocalNodeConfig
   as: StartsAs
-  /** The node starts only after the others are serving or have failed to elect a leader. */
+  /** Whether the node waits to start until the others are serving or have failed to elect a leader. */
   isSpare?: boolean
 }
 
-/** A new etcd has about twenty log entries. A cluster in use exceeds this limit within a minute. */
+/** A new etcd has about twenty log entries. A cluster that is in use exceeds this limit within a minute. */
 const foundingEntries = 100
 
 /**
  * Decides which nodes start, and how.
  *
- * A node that lost some or all of its data is missing entries that it acknowledged. It would still vote, and together
+ * A node that has lost some or all of its data is missing entries that it acknowledged. It would still vote, and together
  * with a lagging node it could form a majority that never saw the latest sales. So only intact nodes start, and only if
- * they are a majority. The most up-to-date nodes start first, just enough for a quorum, because the recorded positions
- * are up to a minute old and a node rolled back by less than that looks intact.
- * @param usedBefore whether this data folder has held a venue before, in which case a node without data has lost it
+ * they are a majority.
+ *
+ * The recorded positions can be up to a minute old, so a node that was rolled back by less than a minute looks intact.
+ * For that reason the most up-to-date nodes start first, and only as many as a quorum needs.
+ * @param usedBefore whether this data folder has held a venue before, in which case a node without data must have lost it
  * @throws LocalClusterFailure `data-lost` if the user has to decide what to do
  */
 export function whoStarts(found: readonly FoundNode[], usedBefore: boolean): Starting[] {

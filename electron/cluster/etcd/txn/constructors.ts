@@ -40,5 +40,5 @@ export const getPrefix = (prefix: string, options: { limit?: number; countOnly?:
   ...options,
 })
 
-/** A nested transaction. Its operations see earlier writes, but its compares see the state before the outer one. */
+/** A nested transaction. Its operations see earlier writes, but its comparisons see the state before the outer transaction. */
 export const nested = (txn: Txn): Op => ({ op: 'txn', txn })

@@ -1,6 +1,6 @@
 import type { Txn } from '../model'
 
-/** etcd's `--max-txn-ops`: the maximum length of each of a transaction's compare, success and failure lists. */
+/** etcd's `--max-txn-ops`, which limits the length of each list in a transaction: compare, success and failure. */
 export const maxOps = 128
 
 /**

@@ -4,8 +4,9 @@ import { maxOps } from './fits'
 
 /**
  * Nests lists that exceed etcd's limit. The results are then nested too, so read them with `flattened`.
- * @throws if the transaction has more than 128 compares (a failed nested compare could not undo its sibling operations,
- * so use a range compare instead), or more operations than fit in two levels (4,096 if there are few compares).
+ * @throws if the transaction has more than 128 comparisons, or more operations than fit in two levels (4,096 if there are
+ * few comparisons). Comparisons cannot be nested, because a failed nested comparison could not undo its sibling
+ * operations. Use a range comparison instead.
  */
 export function packed(txn: Txn): Txn {
   const { compare, success, failure = [] } = txn
@@ -19,7 +20,10 @@ export function packed(txn: Txn): Txn {
   throw new Error(`A transaction cannot carry ${success.length} and ${failure.length} operations`)
 }
 
-/** @returns the list as at most `longest` nested parts of at most `room` operations each, or undefined if it does not fit. */
+/**
+ * @returns the list, split into at most `longest` nested parts with at most `room` operations each, or undefined if it
+ * does not fit
+ */
 function nestIn(ops: readonly Op[], longest: number, room: number): readonly Op[] | undefined {
   if (ops.length <= longest) return ops
   const parts = Math.ceil(ops.length / room)

@@ -6,7 +6,7 @@ export function flattened(results: readonly OpResult[]): OpResult[] {
 }
 
 /**
- * The value found by the `get` at `index` of the list that ran, or undefined if the key does not exist.
+ * The value returned by the `get` operation at `index`, or undefined if the key does not exist.
  * @throws if the operation at that index is not a `get`.
  */
 export const valueAt = (results: readonly OpResult[], index: number): KeyValue | undefined =>

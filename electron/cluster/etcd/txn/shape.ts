@@ -1,6 +1,9 @@
 import type { Op, Txn } from '../model'
 
-/** Counts a malformed transaction's compares and operations at each level, for the log. It includes no keys or values. */
+/**
+ * Describes a malformed transaction for the log by counting its comparisons and operations at each level. No keys or
+ * values are included.
+ */
 export function shapeOf({ compare, success, failure = [] }: Txn): string {
   return `${compare.length} compares, then ${listShape(success)}, else ${listShape(failure)}`
 }

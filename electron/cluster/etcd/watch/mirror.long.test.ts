@@ -12,7 +12,7 @@ beforeAll(async () => {
   cluster = await workerCluster()
 })
 
-/** Writes `count` revisions, eight in flight. @returns the revisions, in order. */
+/** Writes `count` revisions, eight at a time. @returns the revisions, in order. */
 async function writeRevisions(connection: Connection, count: number, value: string): Promise<number[]> {
   const revisions: number[] = []
   let written = 0
@@ -93,7 +93,7 @@ describe('a mirror', () => {
     const sizes: number[] = []
     using mirror = recordMirror(connection, { onChanges: (_, changes) => sizes.push(changes.length) })
     await eventually(() => expect(mirror.state.phase).toBe('live'))
-    // Long keys make a single deletion produce 3 MB of events, and etcd fragments at 2 MB.
+    // With keys this long, a single deletion produces 3 MB of events. etcd splits responses into fragments at 2 MB.
     const keys = Array.from({ length: 3_000 }, (_, n) => `seat${n}`.padEnd(1_000, 'x'))
     for (let at = 0; at < keys.length; at += 1_000) {
       const success = keys.slice(at, at + 1_000).map(key => put(key, ''))
@@ -181,7 +181,7 @@ describe('a mirror', () => {
     const { revision } = await straight.txn({ compare: [], success: [put('a', '1')] })
     const began = performance.now()
     await mirror.reached(revision)
-    // Keepalive: 6 s of silence and 2 s for the ping.
+    // The keepalive waits for 6 s of silence, and then 2 s for the response to its ping.
     expect(performance.now() - began).toBeLessThan(promisedMs(12_000))
     expect(mirror.state.endpoint).toBe(other.address)
     expect(mirror.snapshots).toHaveLength(1)

@@ -14,8 +14,8 @@ export interface MirrorOptions {
   after?: WatchSnapshot | undefined
   log: Log
   /**
-   * Begins a snapshot of all keys at one revision, at startup and whenever the watch cannot resume. If `done` is never
-   * called, the snapshot was abandoned, and the next one starts empty.
+   * Begins a snapshot of all keys at one revision. Called at startup and whenever the watch cannot resume. If `done` is
+   * never called, the snapshot was abandoned, and the next snapshot starts empty.
    */
   onSnapshot(): MirrorTarget
   /** Receives all the changes of one revision. Each revision is delivered exactly once, in order. */
@@ -25,7 +25,7 @@ export interface MirrorOptions {
 
 /** Receives a snapshot while it is being read. */
 export interface MirrorTarget {
-  /** Receives some of the keys, in no particular order. Reading continues when the call has settled. */
+  /** Receives some of the keys, in no particular order. Reading continues once the returned promise settles. */
   take(kvs: readonly KeyValue[]): void | Promise<void>
   /** Called after the snapshot's prefixes have been read. Returns further parts to read at the same revision. */
   others?(snapshot: WatchSnapshot): Promise<readonly SnapshotSelector[]>
@@ -53,8 +53,8 @@ export interface Mirror {
 
 /**
  * Follows the keys under a prefix without losing or repeating a change. It takes a snapshot at revision R, then watches
- * from R+1 with its own cursor. It takes a new snapshot whenever the watch cannot resume: after a compaction past the
- * cursor, a change of cluster, a revision rollback or a cancellation for any reason.
+ * from R+1 with its own cursor. It takes a new snapshot whenever the watch cannot resume. That happens if the history is
+ * compacted past the cursor, the cluster changes, the revision is rolled back, or the watch is cancelled for any reason.
  */
 export function mirror(options: MirrorOptions): Mirror {
   const { connection, prefix, snapshotPrefixes = [prefix], log, onSnapshot, onChanges, onState } = options
@@ -85,7 +85,10 @@ export function mirror(options: MirrorOptions): Mirror {
     }
   }
 
-  /** Retries until a snapshot succeeds. The cluster may be electing a leader, or may be compacted during a long snapshot. */
+  /**
+   * Retries until a snapshot succeeds. An attempt can fail during a leader election, or if the history is compacted
+   * during a long snapshot.
+   */
   const nextSnapshot = async (): Promise<{ picture: MirrorTarget; snapshot: WatchSnapshot }> => {
     for (let tries = 1; ; tries++) {
       const picture = onSnapshot()

@@ -1,18 +1,18 @@
 import { ClusterFailure, type Connection, type KeyValue } from '../model'
 
-/** The revision and cluster at which a snapshot was read. */
+/** The cluster that a snapshot was read from, and the revision at which it was read. */
 export interface WatchSnapshot {
   revision: number
   clusterId: string
 }
 
-/** All keys under a prefix, only those written after a given revision, or individual keys. */
+/** Selects all keys under a prefix, the keys under a prefix that were written after a given revision, or individual keys. */
 export type SnapshotSelector = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
 
 /**
- * Reads all keys under the prefixes, in pages and in parallel. The first page is read alone and fixes the revision for
- * the rest. Pages are passed to `take` in no particular order and are not retained. Each prefix reads one page ahead of
- * `take`.
+ * Reads all keys under the prefixes, in pages and in parallel. The first page is read alone and determines the revision
+ * for the rest. Pages are passed to `take` in no particular order and are not retained. For each prefix, one page is
+ * fetched ahead of `take`.
  * @param others called after `prefixes` have been read; returns further parts to read
  * @throws ClusterFailure `compacted` if the revision is compacted before a page is read, in which case the caller should
  * start over.

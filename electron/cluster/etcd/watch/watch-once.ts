@@ -1,6 +1,6 @@
 import type { ClusterFailure, Connection, WatchResponse } from '../model'
 
-/** A stream that stayed open this long was not rejected outright, so the next attempt needs no delay. */
+/** If a stream stayed open for this long, it was not rejected outright, so the next attempt needs no delay. */
 const stoodMs = 1_000
 
 /** What to do after a stream ends: resume from the cursor, take a snapshot first, or stop. */
@@ -26,7 +26,7 @@ export interface WatchOnceOptions {
   onResponse(response: WatchResponse): void
 }
 
-/** Watches over a single stream until it ends. @throws the signal's reason if it is aborted. */
+/** Runs a watch on a single stream until the stream ends. @throws the signal's reason if the signal aborts */
 export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
   const { connection, prefix, clusterId, avoid, signal, cursor, onOpen, onResponse } = options
   signal.throwIfAborted()
@@ -50,7 +50,10 @@ export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
       reject(signal.reason)
     }
 
-    /** This member may just lag behind the previous one. Only a linearizable read proves that the cluster was rolled back. */
+    /**
+     * This member may just be lagging behind the previous member. Only a linearizable read proves that the cluster was
+     * rolled back.
+     */
     const verifyRevision = async () => {
       const newest = await connection.range(prefix, `${prefix}\0`, { countOnly: true })
       if (newest.clusterId !== clusterId || newest.revision < cursor() - 1)
@@ -82,6 +85,6 @@ export function watchOnce(options: WatchOnceOptions): Promise<WatchEnd> {
 
 function nextAfter({ kind, reason }: ClusterFailure): WatchEnd['next'] {
   if (reason === 'closed') return 'nothing'
-  // Either compacted past the cursor or denied permission. Only a new snapshot can show which.
+  // Either the history was compacted past the cursor, or permission was denied. Only a new snapshot can show which.
   return kind === 'refused' ? 'snapshot' : 'watch'
 }

@@ -14,7 +14,7 @@ const wrongSecretsAtMost = 5
 export interface Invite {
   address: string
   keepsData: boolean
-  /** A code shown on screen replaces the previous one, whereas several codes created by scripts can be valid at once. */
+  /** A code shown on screen replaces the previous code. Codes created by scripts do not, so several can be valid at once. */
   isShown: boolean
 }
 

@@ -38,7 +38,7 @@ interface Joining {
   dataDir: string
   /** The subfolder of the data folder's current node agent. */
   keeper?: string | undefined
-  /** That node agent's view of its venue, if this process is connected to it. */
+  /** The current node agent's view of its venue, if this process is connected to the agent. */
   topology?: Topology | undefined
   log: Log
 }

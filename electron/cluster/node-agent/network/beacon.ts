@@ -5,7 +5,7 @@ import type { Log } from '../../../platform/logging/log'
 const beaconPort = 23_790
 const beacon = /^ticketcd ([\da-f]{64}) ([\w-]{36})$/
 
-/** Announces this computer on the local network. A received beacon is only treated as an address to try. */
+/** Announces this computer on the local network. A beacon from another computer is treated only as an address to try. */
 export function openBeacon(
   identity: { id: string; runId: string; log: Log },
   onHeard: (id: string, address: string) => void,

@@ -9,7 +9,7 @@ import { type Identity, idOf } from '../record'
 export const run = z.object({ runId: z.string(), upMs: z.number() })
 export type AgentRun = z.infer<typeof run>
 
-/** A port of the other computer's node, in the generation with this token. */
+/** Identifies a port on the other computer's node. `token` identifies the generation. */
 export const way = z.object({ side: z.enum(['client', 'peer']), token: z.string() })
 export type AgentRoute = z.infer<typeof way>
 
@@ -23,13 +23,13 @@ const opening = z.discriminatedUnion('is', [
     secret: z.string(),
     host: z.string().max(300),
     etcd: z.string().optional(),
-    /** The caller's own node agent is running, so an existing link with its key does not indicate a clone. */
+    /** Whether the caller's own node agent is running. If so, an existing link with the same key does not indicate a clone. */
     isRunning: z.boolean(),
   }),
 ])
 export type AgentHandshake = z.infer<typeof opening>
 
-/** A connection to another computer that has proved it holds the key with this `id`. */
+/** A connection to another computer, which has proved that it holds the key with this `id`. */
 export interface Met {
   socket: TLSSocket
   id: string

@@ -4,7 +4,7 @@ import { entryOf, idsIn } from '../rules/roster'
 import { openBeacon } from './beacon'
 import type { AgentLinks } from './links'
 
-/** Looks for the computers that this one has no link to. */
+/** Looks for the computers that this computer has no link to. */
 export function findOthers({ identity, memory, log }: NodeAgentDependencies, links: AgentLinks) {
   const calling = new Set<string>()
   let sendBeacon: (() => void) | undefined
@@ -22,7 +22,7 @@ export function findOthers({ identity, memory, log }: NodeAgentDependencies, lin
 
   return {
     missing,
-    /** Tries each computer's last known address, the address at which the others reach it, and the source of its beacon. */
+    /** Tries three addresses for each computer: its last known address, the one that the others use, and its beacon's source. */
     byAddress(): void {
       const { roll: roster, lastHeard } = memory.now
       if (roster.isOnNetwork) sendBeacon ??= openBeacon({ id: identity.id, runId: links.runId, log }, call)

@@ -21,7 +21,7 @@ export function forwarding({ memory, log }: NodeAgentDependencies, links: AgentL
     servers.set(port, server)
     server.listen({ port, host: '127.0.0.1', exclusive: true }).on('error', err => {
       servers.delete(port)
-      // Another till on this machine may already be forwarding the port, in which case it serves both tills.
+      // Another till on this machine may already be forwarding the port. If so, both tills use that port.
       if (!taken.has(port))
         log.warn({ 'event.action': 'port-not-forwarded', err }, `port ${port} is in use by another program`)
       taken.add(port)

@@ -19,12 +19,12 @@ export type AgentMessage = z.infer<typeof message>
 
 /**
  * The persistent connection to one other computer, with the tunnels that carry etcd's traffic. The side that opened the
- * link also opens every tunnel, so it works even if a firewall blocks the other direction. The tunnels close with the
- * link.
+ * link also opens every tunnel, so the tunnels work even if a firewall blocks the other direction. They close when the
+ * link does.
  */
 export class Link {
   readonly address: string
-  /** Both sides run on the same machine, so each reaches the other's node without a tunnel. */
+  /** Whether both sides run on the same machine. If so, each reaches the other's node without a tunnel. */
   readonly isLocal: boolean
   readonly startedAt: number
   word: AgentReport | undefined
@@ -86,7 +86,7 @@ export class Link {
     this.cutTunnels()
   }
 
-  /** Call back even if there is no local node, so that the other side finds that out immediately. */
+  /** Call back even if there is no local node, so that the other side learns immediately that there is none. */
   #callBack({ ticket, ...way }: AgentRoute & { ticket: string }): void {
     void this.#dig(this.#toOwnNode(way), { is: 'called-back', ticket, runId: this.dependencies.runId })
   }

@@ -14,7 +14,7 @@ const reply = z.discriminatedUnion('is', [
   z.object({ is: z.enum(['struck', 'clone']) }),
 ])
 
-/** A clone keeps reconnecting, so it receives this verdict repeatedly while the original is running. */
+/** A clone keeps reconnecting, so it is repeatedly told that it is a clone for as long as the original is running. */
 const cloneForMs = 10_000
 
 export type AgentLinks = ReturnType<typeof keepLinks>
@@ -47,7 +47,7 @@ export function keepLinks(
   async function use(met: Met, run: AgentRun, isOutgoing: boolean): Promise<void> {
     const { id } = met
     const known = links.get(id)
-    // If two computers connect to each other simultaneously, both keep the connection opened by the one with the lower
+    // If two computers connect to each other at the same time, both keep the connection from the computer with the lower
     // id.
     const isSecond =
       known?.run.runId === run.runId && known.isOutgoing !== isOutgoing && isOutgoing !== identity.id < id
@@ -99,7 +99,7 @@ export function keepLinks(
       for (const link of links.values()) link.send(message)
     },
 
-    /** @returns whether that computer is at this address */
+    /** @returns whether the computer with this id is at this address */
     async call(id: string, host: string): Promise<boolean> {
       const met = await knock(identity, host, entryOf(memory.now.roll, id).ports.door).catch(() => undefined)
       if (met?.id !== id || links.has(id)) {

@@ -9,7 +9,7 @@ export const nodesFolder = (folder: string): string => join(folder, 'etcd')
 
 const prefixOf = (token: string) => `${token.slice(0, 8)}-`
 
-/** A node's folder is named after its generation and its member, so no node can start on another's data. */
+/** A node's folder is named after its generation and its member, so that no node can start with another node's data. */
 export const nodeFolder = (folder: string, token: string, memberId: string): string =>
   join(nodesFolder(folder), prefixOf(token) + memberId)
 
@@ -20,7 +20,10 @@ export async function moveIn(folder: string, from: string, home: string): Promis
   await syncFolder(nodesFolder(folder))
 }
 
-/** Takes over the first computer's node from its application. @throws LocalClusterFailure if that is still running it */
+/**
+ * Takes over the first computer's node from the application. @throws LocalClusterFailure if the application is still
+ * running the node
+ */
 export async function adopt(
   { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string,
@@ -32,7 +35,7 @@ export async function adopt(
   await memory.commit(() => ({ adopts: undefined }))
 }
 
-/** Deletes this generation's former nodes. Those of other generations may hold missing sales, so they are moved aside. */
+/** Deletes this generation's former nodes. Nodes from other generations may contain missing sales, so they are moved aside. */
 export async function clearFormerNodes(
   { dataDir, folder, memory, log }: NodeAgentDependencies,
   home: string | undefined,

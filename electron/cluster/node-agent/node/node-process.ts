@@ -62,7 +62,7 @@ export async function startNode(
   let hasExited = false
   const supervision = supervise(log, ({ type }) => {
     if (type === 'started') return
-    // Only the node agent may restart the node, after checking its data.
+    // Only the node agent is allowed to restart the node, and it checks the node's data first.
     hasExited = true
     kill()
   })
@@ -79,7 +79,7 @@ export async function startNode(
     /** Whether the node will get a larger quota at its next start. */
     hasOutgrown: () => hasOutgrown(quotaBytes, databaseBytes(plan.dataPath)),
     kill,
-    /** A leader transfers its leadership first. */
+    /** If the node is the leader, it transfers its leadership first. */
     async end(): Promise<void> {
       connection.close()
       await supervision.end()

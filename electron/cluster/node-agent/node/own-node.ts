@@ -14,7 +14,7 @@ import { adopt, clearFormerNodes, nodeFolder } from './node-folders'
 import { type NodeProcess, startNode } from './node-process'
 import { Progress } from './progress'
 
-/** How long a computer listens to the others before deciding whether to start its node. */
+/** How long a computer listens to the other computers before deciding whether to start its node. */
 const listensMs = 1_500
 /** A node is considered broken if it exits this many times in a row without serving in between. */
 const failuresAtMost = 3
@@ -26,7 +26,7 @@ export const drillMs = 10_000
 interface Tended {
   home: string
   memberId: string
-  /** The end of its log when it was last stopped, or undefined if it has no log. */
+  /** The end of the node's log when the node was last stopped, or undefined if it has no log. */
   logEnd: number | undefined
   failures: number
   problem?: string | undefined
@@ -91,7 +91,8 @@ export function tendNode(
     if (process.hasExited()) failed(tended, await lastComplaint(tended.home))
     if (hasSlept || process.hasExited() || !isWhole(sight(), member, indexOf(tended)))
       return void (await stop())
-    // Tills cannot see a standby's quota, but reaching it would stop the venue too. Restarting a standby delays no sales.
+    // Tills cannot see a standby's quota, but sales would also stop if the standby reached it. Restarting a standby does
+    // not delay sales.
     if (!member.votes && process.hasOutgrown()) return void (await stop())
 
     noteReached(member.memberId, progress.onDisk)
@@ -164,8 +165,8 @@ export function tendNode(
     }
   }
 
-  // Kill the node immediately when the generation changes, so that it cannot confirm another sale while a check is still
-  // running.
+  // Kill the node as soon as the generation changes, even in the middle of a check, so that it cannot confirm another
+  // sale.
   memory.onRoll(before => {
     if (before.generation.token !== memory.now.roll.generation.token) node?.running?.process.kill()
   })

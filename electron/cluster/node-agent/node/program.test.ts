@@ -46,7 +46,7 @@ function venueOf(etcds: Record<string, string | undefined>, door = 1): Roster {
   }
 }
 
-/** A computer with one etcd of its own, and no apt. */
+/** The environment for a computer that has one etcd of its own and no apt. */
 const environmentWith = (name: string, mirror: string) => ({
   ETCD_BIN: writeEtcd(join(home, name, 'etcd'), name),
   PATH: join(home, 'empty'),

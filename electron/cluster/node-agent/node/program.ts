@@ -14,7 +14,7 @@ import { dataKeepersIn, entryOf, type Roster } from '../rules/roster'
 
 const programName = platform.locations.programFile('etcd')
 
-/** The newest minor version of etcd that is available on every computer that stores data. */
+/** The newest minor version of etcd that all the computers storing data have available. */
 export const commonEtcd = (roster: Roster): string | undefined =>
   dataKeepersIn(roster)
     .flatMap(id => entryOf(roster, id).etcd ?? [])
@@ -23,8 +23,8 @@ export const commonEtcd = (roster: Roster): string | undefined =>
 const laterOf = (one: string, other = one) => (isAtLeast(one, other) ? one : other)
 
 /**
- * Manages the etcd binaries of the node agent in `folder`. Running a newer version alone would upgrade the data
- * irreversibly, and the other computers could then not join. A copy of each minor version is therefore kept in the
+ * Manages the etcd binaries of the node agent in `folder`. If one computer ran a newer version on its own, the data would
+ * be upgraded irreversibly and the other computers could not join. A copy of each minor version is therefore kept in the
  * folder, where it survives updates.
  */
 export function programsIn(
@@ -52,14 +52,15 @@ export function programsIn(
     own,
     ofMinor,
     /**
-     * The binary for this computer's node, which is the version that all computers have unless the data is newer.
+     * The binary for this computer's node. This is the version that all computers have, unless the data needs a newer
+     * one.
      * @param announce records this computer's minor version, and returns the updated roster
      * @throws LocalClusterFailure
      */
     async forNode(roster: Roster, announce: (minor: string) => Roster): Promise<EtcdBinary> {
       const [binary, data] = await Promise.all([own(), versionOfData(folder)])
       const minor = minorOf(binary.version)
-      // A computer without data adapts to the venue, instead of holding the others back.
+      // A computer without data adopts the venue's version, so that it does not hold the others back.
       const common = commonEtcd(announce(data ? minor : laterOf(minor, commonEtcd(roster))))
       const wanted = laterOf(common ?? minor, data)
       if (wanted === minor) return binary

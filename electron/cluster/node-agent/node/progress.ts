@@ -6,7 +6,7 @@ const earlierMs = 2_000
 /** Tracks a running node's progress from the statuses that it reports. */
 export class Progress {
   term = 0
-  /** etcd reports an index before writing it, so an index is only known to be on disk once a later one has been reported. */
+  /** etcd reports an index before writing it, so an index is known to be on disk only once a later index has been reported. */
   onDisk = 0
   #leads = false
   #readings: { index: number; at: number }[] = []

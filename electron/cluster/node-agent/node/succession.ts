@@ -19,7 +19,7 @@ import { moveIn, nodeFolder } from './node-folders'
 import { nodeAt } from './node-process'
 import type { OwnNode } from './own-node'
 
-/** How long a majority of voters gets to elect a leader before a failover is allowed. */
+/** The time allowed for a majority of voters to elect a leader before a failover can start. */
 const electsWithinMs = 15_000
 const leadsWithinMs = 120_000
 
@@ -60,7 +60,7 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
     return !anyLeaderIn(seen) && able.length >= majorityIn(seen.roll)
   }
 
-  /** Creates a single-node cluster from a snapshot. @returns the step that makes it the venue's cluster */
+  /** Creates a single-node cluster from a snapshot. @returns the step that makes that cluster the venue's own */
   async function prepare(snapshot: string, { seen, owed }: SuccessionTrigger, wish?: Generation['wish']) {
     const binary = await parts.etcd()
     const token = randomUUID()
@@ -109,8 +109,8 @@ export function succession(parts: NodeAgentDependencies & { etcd(): Promise<Etcd
 
     takeOver: (occasion: SuccessionTrigger) =>
       alone(async () => {
-        // A node agent that has just started has not heard from the others yet, and a leader that has just died has not
-        // timed out yet.
+        // Wait, because this node agent might not have heard from the others yet, and a dead leader takes a while to time
+        // out.
         await pause(Math.max(0, silenceMs - performance.now()))
         await within(2 * silenceMs, () => heirIn(sight()) === identity.id)
         await within(electsWithinMs, () => !mayElect())

@@ -28,7 +28,7 @@ export function isWhole(
 export const silentMembers = ({ roll: roster, words }: Sight): string[] =>
   idsIn(roster).filter(id => memberOf(roster, id) && !words.has(id))
 
-/** Whether this computer's intact node may start without the user's confirmation. */
+/** Whether this computer's intact node is allowed to start without the user's confirmation. */
 export function startsUnasked(sight: Sight, last: LastRun | undefined, now: number): boolean {
   const voters = votersIn(sight.roll)
   if (!voters.includes(sight.me) || silentMembers(sight).length === 0) return true

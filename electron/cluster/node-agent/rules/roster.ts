@@ -11,11 +11,11 @@ const entry = edited.extend({
   till: z.string().optional(),
   name: z.string().optional(),
   version: z.string().optional(),
-  /** The minor version of the newest etcd that it has. */
+  /** The minor version of the newest etcd on the computer. */
   etcd: z.string().optional(),
   /** These ports never change. Only `door` is open to the network. */
   ports: z.object({ door: port, client: port, peer: port }),
-  /** How many computers had joined before it. */
+  /** How many computers had joined before this one. */
   rank: z.number().int(),
 })
 export type RosterEntry = z.infer<typeof entry>
@@ -107,7 +107,7 @@ export const votersIn = (roster: Roster): string[] =>
 
 export const majorityIn = (roster: Roster): number => Math.floor(votersIn(roster).length / 2) + 1
 
-/** Entries are never removed from the roster, so every id that it mentions has one. */
+/** Entries are never removed from the roster, so every id in the roster has an entry. */
 export function entryOf({ computers }: Roster, id: string): RosterEntry {
   const found = computers[id]
   if (!found) throw new Error(`The roster has no computer ${id}.`)

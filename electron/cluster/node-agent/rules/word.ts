@@ -5,12 +5,12 @@ import { memberOf, type Roster, roster } from './roster'
 const nodeReport = z.looseObject({
   memberId: z.string(),
   state: nodeState.catch('stopped'),
-  /** The last index in its log, or 0 if it has no log. */
+  /** The last index in the node's log, or 0 if the node has no log. */
   index: z.number(),
-  /** The index two seconds ago. Reports vary in age, so the other nodes' indexes are compared with this one. */
+  /** The index as of two seconds ago. The other nodes' indexes are compared with it, because reports vary in age. */
   earlierIndex: z.number(),
   term: z.number(),
-  /** When it last had a leader. */
+  /** When the node last had a leader. */
   ledAt: z.string().optional(),
   problem: z.string().optional(),
   isInDrill: z.boolean().optional(),
@@ -26,9 +26,9 @@ export const word = z.looseObject({
   roll: roster,
   reached,
   node: nodeReport.optional(),
-  /** The addresses of the computers that it has a link to. */
+  /** The addresses of the computers that the sender is connected to. */
   reaches: z.record(z.string(), z.string()),
-  /** The computer whose node it has seen to be the leader. */
+  /** The computer whose node the sender has seen acting as leader. */
   leader: z.string().optional(),
 })
 export type AgentReport = z.infer<typeof word>

@@ -11,7 +11,7 @@ import type { AuditedAction } from '../../keyspace'
 import type { CountRow, IssuedGiftRow, MovementRow, PayoutRow } from '../schema/books'
 import type { MomentOf } from './occasions'
 
-/** The account for the side of a cash movement that has no shift. Floats and takings sit in a tray that is between shifts. */
+/** The account to use when one side of a cash movement has no shift. Floats and takings sit in a tray between shifts. */
 const beyondShifts: Record<MovementKind, Account> = {
   float: 'cash',
   takings: 'cash',

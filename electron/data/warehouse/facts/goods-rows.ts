@@ -17,7 +17,7 @@ export const soldGoodsRows = (order: Order, momentOf: MomentOf): GoodsRow[] =>
     paid_minor: paidMinor,
   }))
 
-/** The movements of an order's deposits, and of the refunds due for its goods. */
+/** The changes to an order's deposits and to the refunds due for its goods. */
 export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
   [...depositFlowsOf(order), ...debtsForGoods(order)].map(({ heldMinor, dueMinor, ...done }) => ({
     ...occasionOf(order, done, momentOf),

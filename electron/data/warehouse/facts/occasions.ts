@@ -17,11 +17,11 @@ export function stepOf({ steps }: Order, operationId: string | undefined): Order
   return operationId === undefined ? undefined : steps?.find(step => step.operationId === operationId)
 }
 
-/** The step whose seller and till a change in sales is attributed to. A cancellation is attributed to the original sale. */
+/** A change in sales is attributed to the seller and till of the returned step. Cancellations go to the original sale. */
 export const countedStepOf = (order: Order, operationId: string | undefined) =>
   operationId && isCancellingStep(order, operationId) ? undefined : stepOf(order, operationId)
 
-/** The shift of `step`, or else of the sale. A reservation counts as sold in the shift in which it is collected. */
+/** The shift of `step`, or else the shift of the sale. A reservation counts as sold in the shift in which it is collected. */
 export const shiftOf = (order: Order, step?: OrderStep): ShiftMark | undefined =>
   (step ?? order.steps?.findLast(({ action }) => isAction(action, 'sale')) ?? order).shift
 

@@ -49,7 +49,7 @@ export type OrderFacts = { [Own in OrderTableName]: RowOf<(typeof orderTables)[O
 
 const names = Object.keys(orderTables) as OrderTableName[]
 
-/** Pairs each of those tables with the order's rows for it. */
+/** Pairs each of the `orderTables` with the order's rows for that table. */
 export const rowsByTable = (facts: OrderFacts) => names.map(name => [orderTables[name], facts[name]] as const)
 
 /**
@@ -135,7 +135,7 @@ function ticketRow(order: Order, movement: TicketFlow, owedMinor: number, moment
     operationId,
     owedIn = operationId,
   } = movement
-  // A debt is cleared under the seller and till that it was recorded under, regardless of who pays it.
+  // A debt is cleared under its original seller and till, regardless of who pays it.
   const step = countedStepOf(order, owedIn)
   const when = momentIn(shiftOf(order, stepOf(order, operationId)), at, momentOf)
   const listedMinor = line.repriced?.listedMinor ?? line.priceMinor

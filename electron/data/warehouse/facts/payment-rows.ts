@@ -45,7 +45,7 @@ const isForOrder = (order: Order, { status, isDeposit }: Payment) =>
   status === 'captured' && (isDeposit || countsAsRevenue(order))
 
 function takenRow(order: Order, payment: Payment, momentOf: MomentOf): PaymentRow {
-  // A step's payments are numbered under its id.
+  // The ids of a step's payments consist of the step's id and a number.
   const step = stepOf(order, payment.paymentId.replace(/\.\d+$/, ''))
   const cause = payment.isDeposit ? 'deposits' : causeOf(order, step?.operationId)
   return rowOf(order, payment, payment.paymentId, step, cause, payment.amountMinor, momentOf)

@@ -37,7 +37,7 @@ export interface FactSource {
   kind: Aggregate
   /** The tables in which the kind can have rows. */
   tables: readonly AnyTable[]
-  /** Whether a stored text definitely produces no rows. Most claims are sales, which the orders already cover. */
+  /** Whether a stored text is certain to produce no rows. Most claims are sales, which the orders already cover. */
   isSilent?(text: string): boolean
   /**
    * Parses a value in this build's format without validating it. It was validated when written, and revalidating a

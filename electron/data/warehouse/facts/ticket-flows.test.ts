@@ -131,7 +131,7 @@ const cancel = (order: Order, day: number) =>
 
 interface GeneratedSale {
   prices: number[]
-  /** Fractions: the discount on the prices, and the share paid by card. */
+  /** The discount on the prices and the share paid by card, both as fractions. */
   off: number
   cardShare: number
   feeMinor: number

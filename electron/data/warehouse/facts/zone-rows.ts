@@ -4,7 +4,7 @@ import type { zones } from '../schema/tables'
 
 type ZoneRow = RowOf<typeof zones.columns>
 
-/** One row for each run of consecutive slots in one price zone, so that a stadium needs few rows. */
+/** One row for each range of consecutive slots in the same price zone, so that even a stadium needs few rows. */
 export function zoneRows(section: Section, key: string): ZoneRow[] {
   const runs: ZoneRow[] = []
   const seats = section.rows.flatMap(row => row.seats).sort((one, other) => one.slot - other.slot)

@@ -4,8 +4,8 @@ import type { ReportName } from '#shared/reports/reports'
 import { usualName } from './run-places'
 
 /**
- * `owners` numbers the surviving customer for each record, however often it was merged. A visit is a performance that has
- * started and was not cancelled, and for which the customer has kept a ticket in any currency.
+ * `owners` maps each record to the number of its surviving customer, however often it was merged. A visit is a
+ * performance that has started, was not cancelled, and for which the customer has kept a ticket in any currency.
  */
 const visited = `
     , owners AS MATERIALIZED (
@@ -47,7 +47,7 @@ const conditions: Record<keyof CustomerFilter, string> = {
 /** A period that starts on or before this date means all time. */
 const allTimeFrom = '2000-01-01'
 
-/** If a period or production is selected, only customers with matching tickets are listed. Otherwise all customers are. */
+/** Lists all customers or, if a period or production is selected, only those with matching tickets. */
 function listed(filter: ReportFilter): string {
   const { from, productionId, eventId, eventType } = filter
   const asked = Object.entries(conditions).flatMap(([part, condition]) =>
@@ -68,7 +68,7 @@ function listed(filter: ReportFilter): string {
         WHERE ${['merged_into IS NULL', ...asked].join(' AND ')})`
 }
 
-/** Each row of `customers`, followed by the row of `audience`. A page that shows both runs this once. */
+/** Each row of `customers`, followed by the row of `audience`. A page that shows both reports runs this query only once. */
 const listedWithSums = (filter: ReportFilter) => `${listed(filter)}
     SELECT * EXCLUDE (agrees), count(*) OVER (), count_if(visits = 1) OVER ()::INTEGER, count_if(visits > 1) OVER ()::INTEGER,
       sum(spent) OVER ()::BIGINT, count_if(agrees) OVER ()::INTEGER

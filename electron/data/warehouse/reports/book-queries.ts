@@ -24,7 +24,8 @@ const inPeriod = 'day BETWEEN $from::DATE AND $until::DATE'
 
 /**
  * `open` holds a report's lines after the closed months. `closed` holds the lines that were stored when their month was
- * closed. `changed` holds lines that add up to the later changes in closed months, each dated on the day that it affects.
+ * closed. `changed` holds lines that add up to the changes made to a month after it was closed. Each of these is dated on
+ * the day that it affects.
  */
 const book = (report: string, what: string, detail: string) => `${lines(firstNeeded)},
       live AS MATERIALIZED (
@@ -102,6 +103,9 @@ export const bookQueries = {
     WHERE currency = $currency`,
 }
 
-/** The currency for each day on which managers changed the gift cards' total value. An import undone at once does not count. */
+/**
+ * The currency for each day on which managers changed the total value of gift cards. An import that was undone
+ * immediately does not count.
+ */
 export const giftsOwed =
   '(SELECT currency FROM issued_gifts GROUP BY currency, day HAVING sum(amount_minor) <> 0)'

@@ -2,9 +2,9 @@ const isCurrent = 'passages.day >= chosen_events.day'
 const arrives = `passages.is_arrival AND ${isCurrent}`
 
 /**
- * The door scans, each with the exception that the Tonight screen lists it for. A cancellation refunds all customers,
- * which is not an exception. For the original night of a postponed performance, only the scans that the door objected to
- * remain.
+ * The door scans, each with the reason why the Tonight screen lists it as an exception. A cancellation refunds all
+ * customers, so it does not count as an exception. For the original night of a postponed performance, only the scans that
+ * raised an objection at the door are kept.
  */
 const judged = `judged AS (
         SELECT passages.* REPLACE (coalesce(objection,
@@ -16,8 +16,8 @@ const judged = `judged AS (
 
 /** The queries for the door reports (see queries.ts). `is_arrival` and `gone_tickets` are filled in by the door's own rules. */
 export const doorQueries = {
-  // A manual ticket is admitted without a scan on the day that it was sold for. One without a place is stored as a
-  // merchandise item, but still counts as an admission until another order gives it a place.
+  // A manual ticket counts as admitted, without a scan, on the day that it was sold for. If it has no place, it is stored
+  // as a merchandise item. It still counts as an admission until another order gives it a place.
   attendance: `
     , ${judged},
       scanned AS (

@@ -10,9 +10,9 @@ import { cash, newSale, seats, standing } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 
 /*
- * The small venue, a week before its performance. Seat 0 is refunded, seat 1 sold, seat 2 exchanged for seat 3, seat 4
- * refunded and resold, and seat 5 reserved. Seats 6 and 7 are held for the press, and 8 is a house seat. Three standing
- * places on the floor are sold.
+ * The small venue, a week before its performance. Seat 0 is refunded, seat 1 is sold, and seat 2 is exchanged for seat 3.
+ * Seat 4 is refunded and resold, and seat 5 is reserved. Seats 6 and 7 are held for the press, and seat 8 is a house
+ * seat. Three standing places on the floor are sold.
  */
 
 const { eventId, hall, floor } = smallVenue

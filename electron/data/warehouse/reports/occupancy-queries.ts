@@ -51,7 +51,7 @@ const soldPlaces = `
     FROM tickets WHERE event_id = $eventId GROUP BY area_id, slot HAVING sum(quantity) > 0),
   sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
 
-/** `lost` counts an area's extra places lost to wheelchair spaces. A space that counts as one place may use up two seats. */
+/** `lost` counts the extra places that an area loses to wheelchair spaces. A space counts as one place but can use two seats. */
 export const lostToWheelchairs = `
   spots AS (SELECT event_id, area_id, slot, wheelchair_slot FROM areas JOIN replaced_seats USING (section_id)),
   taken AS (
@@ -67,7 +67,7 @@ export const lostToWheelchairs = `
     UNION SELECT event_id, area_id, wheelchair_slot, -1 FROM spots_in_use),
   lost_places AS (SELECT event_id, area_id, sum(lost) AS lost FROM lost_slots GROUP BY ALL)`
 
-/** `unpriced` counts the available places in each area of `events` that no ticket type covers. Needs `lostToWheelchairs`. */
+/** `unpriced` counts the available places that no ticket type covers, for each area of `events`. Needs `lostToWheelchairs`. */
 export const unpricedPlaces = (events: string) => `
   stretches AS MATERIALIZED (${unpricedOf(events)}),
   unpriced_places AS (

@@ -7,7 +7,7 @@ import { catalogues } from '#shared/languages/all'
 import { parquetOf } from '#shared/reports/report-parquet'
 import type { ExportableReport } from '#shared/reports/report-sheet'
 
-/* Tests how a report exported as Parquet reads in another program. */
+/* Tests that another program can read a report exported as Parquet. */
 
 const told: ExportableReport = {
   name: 'by-event',

@@ -30,7 +30,7 @@ const conditions = {
   ...runConditions,
   seller: 'seller = $seller',
   terminalId: 'terminal_id = $terminalId',
-  // Used to look up the orders behind a figure in the sales by hour report.
+  // Used to look up the orders behind a figure in the sales-by-hour report.
   weekday: `weekday = $weekday AND ${isSoldHere}`,
   hour: 'hour = $hour',
   method: "(method = $method OR ($method = 'rounding' AND rounding_minor <> 0))",
@@ -38,7 +38,7 @@ const conditions = {
 type QueryConditionName = keyof typeof conditions
 
 /**
- * The prefix of every query, which selects the page's tickets, orders, payments and events. Names are joined after
+ * The prefix of every query. It selects the page's tickets, orders, payments and events. Names are joined after
  * aggregation rather than to every ticket, which cuts the time to a third. The rest of the query can use `$now` and the
  * filter's fields as named parameters.
  * @param isOneOfMany whether anything was sold in another currency; filtering by currency doubles the time
@@ -81,7 +81,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     counted AS NOT MATERIALIZED (${countedFor(filter)})`
 }
 
-/** Joins an order's buyer as `people`. After a merge, that is the record that was kept. */
+/** Joins an order's buyer as `people`. After a merge, the buyer is the surviving record. */
 const buyerToday = `
     LEFT JOIN (
       WITH RECURSIVE kept AS (
@@ -116,7 +116,7 @@ function countedFor({ method, extra }: ReportFilter): string {
   return method === undefined ? countedTickets : countedPayments
 }
 
-/** Deposits and cards charged in error belong to no performance, so they appear only in venue-wide reports. */
+/** Deposits and mistaken card charges belong to no performance, so they appear only in venue-wide reports. */
 const isWholeVenue = '($eventId IS NULL AND $productionId IS NULL)'
 
 /**
@@ -127,7 +127,7 @@ const dueBesideTickets = `(
             SELECT order_id, coalesce(blank_of, cancelled_event) AS event_id, due_minor FROM deposits JOIN orders USING (order_id)
             WHERE ${isWholeVenue} OR coalesce(blank_of, cancelled_event) IN (SELECT event_id FROM chosen_events))`
 
-/** How many of the latest movements have their orders listed individually. Earlier ones are totalled. */
+/** Orders are listed individually for this many of the latest movements. Earlier movements are totalled. */
 const mostListed = 5_000
 
 /** Sales grouped by `columns` and joined to their names, highest first. */

@@ -17,7 +17,7 @@ import type { Store } from '../store'
 
 const { TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ, FLOAT, INTERVAL } = DuckDBTypeId
 const instants = new Set([TIMESTAMP, TIMESTAMP_S, TIMESTAMP_MS, TIMESTAMP_NS, TIMESTAMP_TZ])
-/** The precision of a FLOAT. Any further digits are artefacts of widening it. */
+/** The precision of a FLOAT. Any further digits are artefacts of converting it to a double. */
 const floatDigits = 7
 
 /**

@@ -3,11 +3,11 @@ import { noZone } from '#shared/reports/run-reports'
 /** Whether an event's places are, or were, on sale. */
 export const isPlayed = "status NOT IN ('cancelled', 'draft')"
 
-/** Why an event is not on sale. A closed sale is not reported once the event has started. */
+/** Why an event is not on sale. Once the event has started, the `closed` status is no longer reported. */
 export const dateStatus = `
     CASE WHEN NOT ${isPlayed} OR (status = 'closed' AND starts_at >= $now::TIMESTAMP) THEN 'date-' || status END`
 
-/** The slot ranges in the `events` table that no ticket type covers. */
+/** The slot ranges that no ticket type covers, for the events in the `events` table. */
 export const unpricedOf = (events: string) => `
     WITH offered AS (SELECT event_id, area_id, zone FROM ticket_types JOIN offers USING (type_key))
     SELECT event_id, area_id, coalesce(first_slot, 0) AS first_slot, coalesce(last_slot, 999999) AS last_slot,
@@ -16,8 +16,8 @@ export const unpricedOf = (events: string) => `
       LEFT JOIN zones USING (section_key) ANTI JOIN offered USING (event_id, zone)`
 
 /**
- * The places in the `events` table, as slot ranges with their zone and its top price. As at the counter, seats are named
- * after the first ticket type that covers them. Each standing area is its own zone.
+ * The places of the events in the `events` table, as slot ranges with a zone and that zone's top price. As at the
+ * counter, seats are named after the first ticket type that covers them. Each standing area is its own zone.
  */
 export const stretchesOf = (events: string) => `
     WITH own_areas AS (FROM areas SEMI JOIN ${events} USING (event_id)),
@@ -41,7 +41,7 @@ export const plansOf = (events: string) => `
 
 const ofProduction = '(FROM events WHERE production_id = coalesce($productionId, production_id))'
 
-/** The SQL conditions on tickets for drilling down from a figure in a run report to its orders. */
+/** The SQL conditions on tickets that find the orders behind a figure in a per-production report. */
 export const runConditions = {
   zone: `$zone = coalesce(
     (SELECT any_value(zone) FROM (${stretchesOf(ofProduction)}) AS stretches WHERE ${inStretch('tickets')}), '${noZone}')`,

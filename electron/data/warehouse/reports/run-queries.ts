@@ -4,7 +4,7 @@ import { usualName } from './run-places'
 
 export type Query = string | ((filter: ReportFilter) => string)
 
-/** A report that adds up the rows of another by production, so that the two cannot disagree. */
+/** A report that totals another report's rows by production, so that the two cannot disagree. */
 interface RunQuery {
   /** The report with a row for each date. */
   of: ReportName

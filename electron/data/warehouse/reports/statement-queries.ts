@@ -3,7 +3,7 @@ import { typeNames } from './type-names'
 
 /**
  * Earnings of the selected events, by price. The venue keeps the fees and the tax on them. Tax on the remainder is
- * rounded once per event and rate, so each row carries its contribution to the running tax total.
+ * rounded once per event and rate, so each row holds the amount that it adds to the running tax total.
  */
 const settled = `
     , priced AS (

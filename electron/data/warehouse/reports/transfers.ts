@@ -2,10 +2,10 @@ import type { PaymentMethod } from '#shared/orders/order'
 import { type Account, accountNames } from '#shared/reports/accounts'
 
 /*
- * The accounts; see docs/office/accounting.md for the rules. Every transaction is a transfer between two accounts, so
- * each day balances. An order's money goes to `deposits` first and from there to whatever it pays for, so that account
- * holds only unallocated money. Sales made in the venue's previous system belong in that system's accounts and are
- * excluded. A deposit taken there is a liability here, booked against other money.
+ * The account for each payment method; see docs/office/accounting.md for the rules. Every transaction is a transfer
+ * between two accounts, so each day balances. An order's money goes to `deposits` first and from there to whatever it
+ * pays for, so `deposits` holds only unallocated money. Sales made in the venue's previous system belong in that system's
+ * accounts and are excluded. A deposit taken in that system becomes a liability here, booked against other money.
  */
 
 const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
@@ -72,7 +72,7 @@ const transfers: Transfer[] = [
     tax: 'ahead_tax',
     rate: 'tax_rate',
     day: 'performed_on',
-    // In the journal, this nets to zero on earned tickets against a cancellation on the day of the performance.
+    // In the journal, this offsets a cancellation on the day of the performance, so that earned tickets net to zero.
     what: `if(event_id IN (SELECT event_id FROM by_event WHERE cause = 'cancellation' AND day <= performed_on),
       'cancellation', 'performed')`,
     detail: 'event',
@@ -157,8 +157,9 @@ const isSoldOrPlayedSince = (since: string) =>
 const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate))::BIGINT`
 
 /**
- * `lines`: both sides of every transfer, with debits positive. A performance is booked on its current date. Tax matches
- * the receipts: fees and tickets still owed get their share by rate, and the last part gets the remainder.
+ * `lines` holds both sides of every transfer, with debits as positive amounts. A performance is booked on the date that
+ * it is now scheduled for. To make the tax match the receipts, fees and tickets still owed get their share by rate, and
+ * the last part gets the remainder.
  * @param since an SQL expression for the first day to include
  */
 export const lines = (since?: string) => `

@@ -2,8 +2,9 @@ import { noZone } from '#shared/reports/run-reports'
 import { dateStatus, inStretch, isPlayed, plansOf, stretchesOf, unpricedOf, usualName } from './run-places'
 
 /**
- * `run`: the selected dates. `moved`: their tickets, with the takings net of refunds and fees. `on_offer`: the places by
- * zone for each date that goes ahead, excluding technical holds, and their potential takings at the top price.
+ * `run` holds the selected dates. `moved` holds their tickets, with the takings net of refunds and fees. `on_offer` holds
+ * the places in each zone and their potential takings at the top price. It covers only dates that go ahead, and excludes
+ * technical holds.
  */
 const run = `
     , run AS MATERIALIZED (FROM chosen_events WHERE currency = $currency),

@@ -33,8 +33,8 @@ export interface WarehouseTable<C extends WarehouseColumns = WarehouseColumns> {
   key: keyof C & string
   columns: C
   /**
-   * The column that stores when a record ended, for tables whose rows outlive their record. The cluster deletes such
-   * records, so a rebuild preserves these rows. Without `endsIn`, rows are deleted with their record.
+   * The column that stores when a record ended, for tables whose rows outlive their record. A rebuild preserves these
+   * rows, because the cluster no longer has the records. Without `endsIn`, rows are deleted with their record.
    */
   endsIn?: keyof C & string
 }

@@ -298,5 +298,5 @@ export const sales = {
       LEFT JOIN people ON people.username = tickets.seller LEFT JOIN terminals USING (terminal_id)`,
 }
 
-/** The version of the tables and of how their rows are computed. A file with another version is rebuilt. */
+/** The version of the tables and of the logic that computes their rows. A file with a different version is rebuilt. */
 export const schemaVersion = 26

@@ -4,8 +4,8 @@ import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import { open, rename, rm } from '../../../platform/os/file-system'
 
 /**
- * Writes a file atomically into an existing folder. Never overwrites, because another till may write the same days to the
- * same folder.
+ * Writes a file atomically into an existing folder. Never overwrites, because another till might write summaries for the
+ * same days to the same folder.
  * @param by distinguishes the partial files of different tills
  */
 export async function writeNew(folder: string, name: string, content: Uint8Array, by: string): Promise<void> {
@@ -21,8 +21,8 @@ export async function writeNew(folder: string, name: string, content: Uint8Array
     } finally {
       await file.close()
     }
-    // Check again, because the file may have been created in the meantime and network folders have no non-overwriting
-    // rename.
+    // Check again, because the file might have been created in the meantime, and a rename in a network folder always
+    // overwrites.
     if (!(await isThere(path))) return await rename(partial, path)
   } catch (error) {
     await rm(partial, { force: true }).catch(() => {})

@@ -119,7 +119,7 @@ async function readTills(connection: Connection): Promise<ReplicaTills & Pick<To
 }
 
 function linesOf({ computers, canSell, mayFail, stop, alarm }: TopologyWithAlarm): string[] {
-  // The other computers do not communicate with this one, so it has no information about them.
+  // The other computers do not communicate with this one, so nothing is known about them.
   if (stop?.is === 'shut-out' || stop?.is === 'clone') return [stopSentence(stop)]
   const width = Math.max(0, ...computers.map(({ name }) => name.length))
   const rows = computers.map(({ name, role, isOn, node, problem }) =>

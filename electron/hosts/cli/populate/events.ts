@@ -18,7 +18,7 @@ export interface PopulatedOffer {
   place(index: number): { slot: number; placeLabel: string }
 }
 
-/** An event while it is being sold. */
+/** An event whose tickets are being sold. */
 export interface EventOnSale {
   event: Event
   areas: Area[]

@@ -7,8 +7,8 @@ import type { People } from './people'
 import type { PopulateSettings } from './settings'
 
 /**
- * Generates favourites and notifications for the users in `range` and the events in `open`, after the sales. A
- * notification is either pending, or delivered because the number of tickets left has dropped to its threshold.
+ * Once the sales are done, generates favourites and notifications for the users in `range` and the events in `open`. A
+ * notification is delivered if the number of tickets left has dropped to its threshold, and is otherwise pending.
  */
 export function* followerEntries(
   open: readonly EventOnSale[],

@@ -129,7 +129,7 @@ function mixedUp(error: KeyTaken): CommandFailure {
   )
 }
 
-/** The settings, and the progress of an earlier run with the same ones. A resumed run defaults to the earlier run's `to`. */
+/** The settings, plus the progress of any earlier run with the same settings. A resumed run reuses `to` by default. */
 async function settingsOfRun(
   connection: Connection,
   said: Record<string, unknown>,

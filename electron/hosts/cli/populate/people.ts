@@ -5,7 +5,7 @@ import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace, releaseFormatVersion } from '../../../data/keyspace'
 import type { PopulateSettings } from './settings'
 
-/** How many first names, and how many last names, are combined into people's names. */
+/** The number of first names, and of last names, from which people's names are generated. */
 const namePool = 500
 const tillCount = 4
 

@@ -19,7 +19,7 @@ async function target() {
   return { connection, where }
 }
 
-/** Excludes the shelf, which contains its creation time. */
+/** Excludes `config:shelf`, because its value contains the time at which it was created. */
 async function everything(connection: Connection): Promise<KeyValue[]> {
   const all: KeyValue[] = []
   for await (const { kvs } of connection.pages('')) all.push(...kvs)

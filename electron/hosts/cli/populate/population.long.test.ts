@@ -24,7 +24,7 @@ const digestOf = (entries: readonly BulkEntry[]) =>
 const valuesOf = <T>(entries: readonly BulkEntry[], prefix: string) =>
   entries.filter(({ key }) => key.startsWith(prefix)).map(({ value }) => JSON.parse(value) as T)
 
-// More events than are on sale at once, some with numbered seats.
+// There are more events than can be on sale at once, and some have numbered seats.
 const said = { seed: 3, events: 240, users: 400, purchases: 1_200, seatedProbability: 0.2 }
 const entries = drawn(said)
 const byKey = new Map(entries.map(({ key, value }) => [key, value]))

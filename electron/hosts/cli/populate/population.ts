@@ -20,18 +20,18 @@ export interface Population {
   readonly drawn: number
   /** The number of purchases that failed because everything was sold out. */
   readonly turnedAway: number
-  /** Yields each key once. The same settings and hash give the same entries in the same order. Call it only once. */
+  /** Yields each key once. The same settings and hash give the same entries in the same order. Call this method only once. */
   entries(): Generator<BulkEntry>
 }
 
 /**
- * Streams the tills first, because they identify the population, and then the users. Events follow in groups. Each group
- * has its events, their purchases during the group's share of the period from `from` to `to`, and their followers, so
+ * Streams the tills first, because they identify the population, and then the users. Events follow in groups, each with
+ * its purchases and followers. Each group's purchases fall in its own part of the period between `from` and `to`, so
  * orders are numbered chronologically. The tills' sequences come last.
  */
 export function createPopulation(settings: PopulateSettings, passwordHash: string): Population {
   const { seed, users, events, purchases } = settings
-  // The whole process shares one faker, so always draw from it directly after seeding it.
+  // The whole process shares one faker, so always generate values immediately after seeding it.
   faker.seed(seed)
   const venues = createVenues(settings, faker)
   const people = createPeople(settings, faker, passwordHash)
@@ -104,7 +104,7 @@ export function createPopulation(settings: PopulateSettings, passwordHash: strin
 interface Share {
   /** This part of the numbers 0 to `total` − 1, as the half-open range [start, end). */
   range(total: number): [number, number]
-  /** The part of the time from `from` to `until` (epoch milliseconds). */
+  /** This part of the period between `from` and `until` (epoch milliseconds). */
   span(from: number, until: number): { fromMs: number; untilMs: number }
 }
 

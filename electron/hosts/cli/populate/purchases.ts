@@ -5,7 +5,7 @@ import type { PastSale } from '../../../services/orders/past-sales'
 import { type EventOnSale, leftOf, type PopulatedOffer } from './events'
 import type { PopulatedTill } from './people'
 
-/** The maximum number of tickets of one type in a purchase, and the probability that it includes a second type. */
+/** The maximum number of tickets of one type in a purchase, and the probability that a purchase includes a second type. */
 const ticketsAtOnce = 6
 const secondTypeShare = 0.2
 const cashShare = 0.4
@@ -52,7 +52,7 @@ function drawLines({ event }: EventOnSale, offer: PopulatedOffer, random: Random
     const { priceType, name: priceName, priceMinor } = random.pick(ticketType.prices)
     const { slot, placeLabel } = offer.place(offer.sold++)
     const { type, name: ticketName } = ticketType
-    // The fields are written out for speed: generating a million keys spends most of its time here.
+    // The fields are written out for speed, because most of the time needed to generate a million keys is spent here.
     return {
       eventId,
       areaId,

@@ -84,7 +84,7 @@ export function settingsFromFlags(
 }
 
 /**
- * Applies the defaults to the settings. `to` defaults to the date `today`, and `from` to 90 days earlier.
+ * Applies the defaults to the settings. `to` defaults to `today`, and `from` defaults to 90 days earlier.
  * @throws CommandFailure naming the invalid setting and the problem
  */
 export function completeSettings(said: Record<string, unknown>, today: string): PopulateSettings {

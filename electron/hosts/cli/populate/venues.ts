@@ -4,7 +4,7 @@ import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import type { PopulateSettings } from './settings'
 
-/** Every populated venue has the same hall, with straight rows and a price zone for each ticket type from front to back. */
+/** Every populated venue has the same hall, with straight rows. Each ticket type has a price zone, from front to back. */
 const rowLetters = 'ABCDEFGHJKLMNPQR'
 const rowCount = rowLetters.length
 const seatsPerRow = 20

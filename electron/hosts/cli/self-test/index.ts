@@ -104,7 +104,7 @@ function sentenceOf(error: unknown): string {
   return isRefusal(error.cause) ? refusalInEnglish(error.cause) : error.message
 }
 
-/** Prints logged errors, because the log is deleted with the folder and pages never receive the cause of an unexpected error. */
+/** Prints the logged errors. The log is deleted with the folder, and pages never receive the cause of an unexpected error. */
 async function showLoggedErrors(dataDir: string, io: Io): Promise<void> {
   const folder = join(dataDir, 'logs')
   for (const name of await readdir(folder).catch(() => []))

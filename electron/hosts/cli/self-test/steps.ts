@@ -17,7 +17,7 @@ import { admin, priceMinor, reportedOrders, sellTicket, setUpVenue } from './ven
 export type Steps = Record<string, () => Promise<string>>
 
 const askAgainMs = 100
-/** The maximum time that the reporting copy may lag behind the cluster on a busy computer. */
+/** How far the reporting copy is allowed to lag behind the cluster on a busy computer. */
 const reportLagMs = 30_000
 
 export function stepsAt(till: SelfTestTill, io: Io, signal: AbortSignal): Steps {

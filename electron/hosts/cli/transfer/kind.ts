@@ -19,7 +19,7 @@ export interface TransferOutcome {
   result: { ok: boolean; [field: string]: unknown }
 }
 
-/** `read` counts the items in the file, both those `rejected` and those that are or would be `written`. */
+/** `read` counts all items in the file, whether `rejected` or `written`. `written` includes items that would be written. */
 export interface Imported extends TransferOutcome {
   result: TransferOutcome['result'] & { read: number; written: number; rejected: number }
 }

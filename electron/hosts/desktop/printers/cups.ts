@@ -4,7 +4,7 @@ import { platform } from '../../../platform/os'
 import { problemOf, submit } from '../../../platform/os/cups'
 import type { PrintQueue } from '../../../platform/os/model'
 
-/** Converts a printer from Electron's list. Its options come from CUPS; on Windows they do not include its state. */
+/** Converts a printer from Electron's list. The options come from CUPS; on Windows they do not include the printer's state. */
 export const listed = ({ name, displayName, description, options }: PrinterInfo): PrintQueue => ({
   name,
   // On Linux, the user-assigned printer name is in the description.
@@ -19,5 +19,5 @@ export const printWithCups: SystemPrinters['print'] = async (name, document, sig
   return submit(name, { title, bytes: await document.pdf(), options }, signal)
 }
 
-/** An office printer prompts for different paper if its standard size is sent as a custom size. */
+/** An office printer prompts for different paper if a standard size is sent as a custom size. */
 const mediaNames: Record<string, string> = { '210x297': 'A4', '215.9x279.4': 'Letter' }

@@ -4,8 +4,8 @@ import { listed, printWithCups } from './cups'
 import { printAsPage, withHiddenPage } from './hidden-page'
 
 /**
- * The system's printers. Windows prints through Chromium. Elsewhere the PDF goes straight to CUPS, because there Chromium
- * ignores the requested paper size and reports rejected jobs as successful.
+ * The system's printers. Windows prints through Chromium. On other systems the PDF goes straight to CUPS, because
+ * Chromium would ignore the requested paper size and report rejected jobs as successful.
  */
 export const systemPrinters: SystemPrinters = {
   async list() {

@@ -8,7 +8,7 @@ export const checks: OsChecks = {
     return answer === 'yes' || answer === 'no' ? answer === 'yes' : 'unknown'
   },
 
-  /** Ports are not chosen until the first invitation, so the commands allow the other till's address instead. */
+  /** Ports are not chosen until the first invitation, so the commands allow the other till's address instead of a port. */
   async firewall() {
     const firewalld = await askTool('systemctl', 'is-active', 'firewalld')
     if (firewalld === 'active')

@@ -18,7 +18,7 @@ export function drivesIn(root: string): Drive[] | 'unknown' {
       ? { path, device, disks: disksOf(join(devices, device)), isWritable: options.startsWith('rw') }
       : []
   })
-  // A small computer may run from a memory card.
+  // A small computer might run its system from a memory card.
   const ofSystem = mounts.find(({ path }) => path === '/')?.disks ?? []
   const labels = labelsIn(join(root, 'dev/disk/by-label'))
   return mounts

@@ -12,7 +12,7 @@ const browserCommands = [
   'chromium-browser',
 ]
 
-/** By the XDG base directory specification, a relative path is invalid and must be ignored. */
+/** The XDG base directory specification says that a relative path is invalid and must be ignored. */
 function xdg({ environment, home }: OsUser, variable: string, fallback: string): string {
   const path = environment[variable]
   return path !== undefined && isAbsolute(path) ? path : join(home(), fallback)

@@ -7,7 +7,8 @@ export const processes: Processes = {
   async find(pid) {
     try {
       const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-      // The second field is the command in brackets and may hold spaces; state is the third field, start time the 22nd.
+      // The second field is the command, in parentheses, and can contain spaces. The state is field 3; the start time is
+      // field 22.
       const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
       // A zombie has ended; its parent just has not reaped it yet.
       if (fields[0] === 'Z' || fields[0] === 'X') return 'ended'
@@ -24,7 +25,7 @@ export const processes: Processes = {
     const sockets = await socketsOf(port)
     const pids = sockets.size === 0 ? [] : (await readdir('/proc')).filter(entry => /^\d+$/.test(entry))
     for (const pid of pids) {
-      // Other users' processes do not expose their files, and a process may have exited by now.
+      // We cannot list the files of other users' processes, and a process might have exited by now.
       for (const descriptor of await readdir(`/proc/${pid}/fd`).catch(() => [])) {
         if (!sockets.has(await readlink(`/proc/${pid}/fd/${descriptor}`).catch(() => ''))) continue
         const name = await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => undefined)

@@ -3,7 +3,7 @@ import type { Autostart } from '../model'
 
 const string = (word: string) => `<string>${word.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</string>`
 
-/** A launch agent. Naming the application gives it that application's permission to use the local network. */
+/** A launch agent. It names the application, and so gets the application's permission to use the local network. */
 export const autostart: Autostart = {
   entry({ name, applicationId, node, script, args, environment }, { home }) {
     const variables = Object.entries(environment).map(([key, value]) => `<key>${key}</key>${string(value)}`)

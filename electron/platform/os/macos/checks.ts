@@ -2,7 +2,7 @@ import type { OsChecks } from '../model'
 import { askTool } from '../run-tool'
 
 export const checks: OsChecks = {
-  // Only an administrator may read this setting.
+  // Only an administrator can read this setting.
   isClockSynchronised: async () => 'unknown',
 
   async firewall(program) {

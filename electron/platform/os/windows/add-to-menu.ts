@@ -1,4 +1,4 @@
-/** `add-to-menu TARGET ICON` puts a shortcut into the user's Start menu. Only a COM object can write one. */
+/** `add-to-menu TARGET ICON` adds a shortcut to the user's Start menu. Shortcuts can only be written through COM. */
 import { mkdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'

@@ -6,10 +6,10 @@ const { dirname, join } = win32
 
 /** Strips quotes, which would let the rest of the line run as a command. Paths cannot contain them, and PATH needs none. */
 const quoted = (text: string) => `"${text.replaceAll('"', '').replaceAll('%', '%%')}"`
-/** A backslash before the closing quote, as in `E:\`, would escape it. */
+/** A backslash at the end, as in `E:\`, would escape the closing quote. */
 const argument = (word: string) => quoted(word.replace(/\\+$/, '$&$&'))
 
-/** A batch file in the Startup folder. Its console closes immediately, and it deletes itself if the program has been removed. */
+/** A batch file in the Startup folder. Its console closes immediately. The file deletes itself if the program is gone. */
 export const autostart: Autostart = {
   entry({ name, node, script, args, environment }, user) {
     const lines = [

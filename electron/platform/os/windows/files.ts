@@ -26,6 +26,6 @@ export const files: Files = {
       await delay(pauseMs)
     }
   },
-  // Windows cannot open a folder, and NTFS journals changes to it.
+  // Windows cannot open a folder to sync it, and NTFS journals folder changes anyway.
   async syncFolder() {},
 }

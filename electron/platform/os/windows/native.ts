@@ -12,7 +12,7 @@ export function native<Result = number>(library: string, declaration: string) {
   let found: ReturnType<ReturnType<typeof Koffi.load>['func']> | undefined
   const bound = () => (found ??= koffi().load(library).func(declaration))
   return Object.assign((...args: unknown[]): Result => bound()(...args), {
-    /** Calls it on another thread, for a function that may block. */
+    /** Calls the function on another thread. Use this if the function can block. */
     async: (...args: unknown[]) =>
       new Promise<Result>((resolve, reject) =>
         bound().async(...args, (error: unknown, result: Result) => (error ? reject(error) : resolve(result))),

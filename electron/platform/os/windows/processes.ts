@@ -52,7 +52,7 @@ export const processes: Processes = {
     return 'unknown'
   },
   leakedDescriptors: () => [],
-  // A hidden child has a console of its own. A detached one would not end with its parent.
+  // A hidden child already has its own console. A detached child would not exit with its parent.
   detachesFromConsole: false,
   resume() {},
 }

@@ -1,6 +1,6 @@
 /**
- * A worker thread that notifies its process of a logoff or shutdown. Windows sends these notifications only to windows,
- * so the thread creates a hidden one. Windows kills the process as soon as that window responds, so the thread delays its
+ * A worker thread that notifies its process of a logoff or shutdown. Only a window can receive these notifications, so
+ * the thread creates a hidden one. The system kills the process as soon as that window responds, so the thread delays its
  * response while the main thread shuts down.
  */
 
@@ -50,7 +50,7 @@ setProcedure(window, procedureIndex, koffi().register(onMessage, koffi().pointer
 setShutdownOrder(firstToEnd, 0)
 process.once('exit', () => destroyWindow(window))
 
-// Poll, because a thread blocked in Windows waiting for messages would keep the process from exiting.
+// Poll, because a thread that blocked while waiting for messages would keep the process from exiting.
 const message = Buffer.alloc(48)
 setInterval(() => {
   while (peekMessage(message, null, 0, 0, 1));

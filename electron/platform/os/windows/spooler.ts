@@ -80,7 +80,7 @@ async function read(fill: (buffer: Buffer, size: number, needed: [number]) => Pr
 async function readQueue(printer: number): Promise<Pick<PrintQueue, 'problem'> | undefined> {
   const info = await read((...buffer) => getPrinter(printer, 2, ...buffer))
   if (!info) return undefined
-  // Level 6 holds only the status. Wine reports it nowhere else.
+  // Level 6 holds only the status. Wine reports the status at no other level.
   const own = await read((...buffer) => getPrinter(printer, 6, ...buffer))
   const status = info.readUInt32LE(layout.printerStatus) | (own?.readUInt32LE() ?? 0)
   const isOffline = info.readUInt32LE(layout.printerAttributes) & worksOffline

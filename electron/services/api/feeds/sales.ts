@@ -14,7 +14,7 @@ type SalesFeedWarehouse = Pick<Warehouse, 'read' | 'state' | 'changed'>
 
 /** How long a call waits for the reporting copy, which is opened on first use. */
 const patienceMs = 30_000
-/** Orders are read in periods of about this many tickets, so that the cashier's calls can run in between. */
+/** Orders are read in date ranges of about this many tickets each, so that the cashier's calls can run in between. */
 const ticketsAtOnce = 5_000
 
 /** A report of the sales up to `revision` as CSV, with the rows of every currency. */
@@ -81,7 +81,7 @@ interface FileColumn {
 }
 
 /**
- * The currency comes right after the report's last figure, and newer columns are appended so that existing ones keep
+ * The currency comes right after the report's last figure. Newer columns are appended, so that existing columns keep
  * their positions. The last columns repeat timestamps and shares in human-readable form.
  */
 function fileColumnsOf(name: ReportName): FileColumn[] {

@@ -46,7 +46,7 @@ function statusOf({ status, rescheduled }: Event) {
   return { eventStatus: `${schema}/EventScheduled` }
 }
 
-/** The prices, including the fee, that are currently available to an individual without proof of eligibility. */
+/** The prices that an individual can currently buy without proof of eligibility. They include the fee. */
 function offersOf({ event: { currency }, ticketTypes, feeMinor, url }: Announced) {
   return ticketTypes
     .filter(({ isOnSale }) => isOnSale)

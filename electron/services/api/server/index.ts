@@ -16,7 +16,7 @@ export interface VenueServer extends ObservableState<ServerState>, Service<'venu
   close(): Promise<void>
 }
 
-/** Called each time the server begins to listen, so that a till without a server loads no site. */
+/** Called each time the server starts listening, so that a till without a server never loads the sites. */
 export type OpenSites = (settings: ServerSettings) => Promise<Site[]>
 
 /** Retry after this delay, by which time the port may be free or the files readable. */

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream'
 
 /** A site on the venue's server, such as the API. Each site does its own access control. */
 export interface Site {
-  /** The first site that currently serves a path gets the request. If none does, the response is 404. */
+  /** A request goes to the first site that currently serves its path. If there is no such site, the response is 404. */
   serves(path: string): boolean
   request(request: IncomingMessage, response: ServerResponse): void | Promise<void>
   /** Handles a WebSocket upgrade request. The server destroys the socket when it stops. */

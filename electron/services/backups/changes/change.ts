@@ -8,7 +8,7 @@ import { orderIdIn, orderIn } from '../../orders'
 /** The parts of a committed transaction that are replayed after a restore. */
 export interface JournalledChange extends Pick<RestoreEpoch, 'houseId' | 'eraId' | 'past'> {
   revision: number
-  /** When the till received it. */
+  /** When the till received the change. */
   at: string
   writes: JournalledWrite[]
 }
@@ -17,7 +17,7 @@ export interface JournalledWrite {
   key: string
   /** Undefined if the key was deleted. */
   value?: string | undefined
-  /** The `fingerprint` of the key's previous value. A revision would not work, because a replay gives the key a new one. */
+  /** The `fingerprint` of the key's previous value. A revision would not work here, because a replay changes revisions. */
   was?: string | undefined
   /** The write erases a person, and is applied regardless of the key's current value. */
   erases?: true
@@ -39,7 +39,7 @@ export const isPartOf = (
   { eraId, revision }: ChangePosition,
 ): boolean => eraId === restoreEpoch.eraId || revision <= (restoreEpoch.past[eraId] ?? 0)
 
-/** A key kind from a later release defaults to the safest recovery mode. */
+/** A kind of key from a later release defaults to the safest recovery mode. */
 export const comesBack = (key: string): AggregateTraits['comesBack'] =>
   kindOf(key)?.traits.comesBack ?? 'with-trail'
 
@@ -89,7 +89,7 @@ export function changeOf(
   return { houseId, eraId, past, revision, at, writes }
 }
 
-/** The keys that a replay deleted for an erasure, including those that did not exist. Another backup may contain them. */
+/** The keys that a replay deleted for an erasure. Includes keys that did not exist, since another backup might have them. */
 const erasingIn = (written: readonly KeyWrite[]): JournalledWrite[] =>
   valuesOf({ writes: written.map(({ key, now }) => ({ key, value: now?.value })) }, keyspace.stamp)
     .flatMap(({ erased = [] }) => erased)
@@ -114,8 +114,8 @@ export const ordersOf = ({ writes }: JournalledChange): Order[] =>
   writes.flatMap(({ key, value }) => (value && orderIdIn(key) && orderIn({ value })) || [])
 
 /**
- * Sorts changes for replay. The history leading to the newest restore epoch comes first, by revision. Changes left behind
- * by an earlier restore come after it, so that they cannot override newer work.
+ * Sorts changes for replay. The history that led to the newest restore epoch comes first, in revision order. Changes left
+ * behind by an earlier restore come last, so that they cannot override newer work.
  */
 export function inReplayOrder(changes: readonly JournalledChange[]): JournalledChange[] {
   const sorted = changes.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1))

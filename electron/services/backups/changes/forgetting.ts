@@ -20,8 +20,8 @@ const { user, email, audit, outbox } = keyspace
 /** Who was erased, according to the cluster and to a journal. */
 export interface Forgotten extends Erased {
   /**
-   * What remains under each erased username. A user-chosen username keeps no record and can be taken by someone else, so
-   * it is erased only up to the changes in `until`.
+   * What remains under each erased username. A user-chosen username leaves no record and can be taken by someone else, so
+   * its data is erased only up to the changes in `until`.
    */
   left: Map<string, { record?: string | undefined; until?: JournalEnd[] }>
 }
@@ -36,7 +36,7 @@ function endAt(change: JournalledChange): JournalEnd {
   return { eraId, past, revision, origin: originOf(change) }
 }
 
-/** Comparing ids is not enough, because the replay of an erasure is newer than everything that followed the original erasure. */
+/** Comparing ids is not enough, because a replayed erasure has a newer id than the changes that followed the original. */
 const isUpTo = (change: JournalledChange, end: JournalEnd): boolean =>
   originOf(change) <= end.origin || (isPartOf(end, change) && idOf(change) <= idOf(end))
 
@@ -88,7 +88,7 @@ function ownerOf(key: string): string | undefined {
   return kind === user || kind?.traits.person === 'in-key' ? parts[0] : undefined
 }
 
-/** The key for a write that releases an erased person's address without containing it. `was` identifies the owner. */
+/** The key used in a write that releases an erased person's address without revealing the address. `was` identifies the owner. */
 export const someAddress = email.prefix()
 
 /** Strips the data of erased people from a change. The result can still be replayed onto a backup from any time. */

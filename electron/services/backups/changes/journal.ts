@@ -10,24 +10,27 @@ import type { Log } from '../../../platform/logging/log'
 import { mkdir, rm } from '../../../platform/os/file-system'
 import { idOf, type JournalledChange } from './change'
 
-/** `watched`: the till's watch had delivered all revisions up to this one. */
+/** When the line was written, the till's watch had delivered all revisions up to `watched`. */
 export type ChangeJournalLine = JournalledChange & { watched?: number | undefined }
 
-/** The venue's changes on this computer's disk. Each process and day has its own file. */
+/** The venue's changes, stored on this computer's disk. There is one file per process and day. */
 export interface ChangeJournal {
-  /** Does not wait for the disk. If the disk is full, the line stays in memory and is written with the next one. */
+  /** Does not wait for the disk. If the disk is full, the line stays in memory and is written with the next line. */
   note(line: ChangeJournalLine): void
   /** Everything journalled on this computer, including by commands. A change may appear twice. */
   lines(): AsyncGenerator<ChangeJournalLine>
   /** The lines of the till's newest non-empty file. */
   lastLines(): AsyncGenerator<ChangeJournalLine>
   rewrite(edit: (line: ChangeJournalLine) => ChangeJournalLine): Promise<void>
-  /** Deletes the files of the days before this time. */
+  /** Deletes the files for the days before `at`. */
   dropBefore(at: string): Promise<void>
   close(): Promise<void>
 }
 
-/** A till receives its own transactions twice, in the response and through its watch, at most this many changes apart. */
+/**
+ * A till receives each of its own transactions twice: in the response and through its watch. The two copies are at most
+ * this many changes apart.
+ */
 const rememberedIds = 5_000
 
 const dayOf = (at: string) => at.slice(0, 10)

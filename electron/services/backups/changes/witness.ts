@@ -7,7 +7,7 @@ import { changeOf, type JournalledWrite } from './change'
 import type { ChangeJournal, ChangeJournalLine } from './journal'
 import { isOurMark } from './noting'
 
-/** How much of a restore epoch a till has seen. A cluster that is missing any of it has been rolled back. */
+/** How much of a restore epoch a till has seen. If a cluster is missing any of this, it has been rolled back. */
 export interface WitnessedRevision extends Pick<ChangeJournalLine, 'eraId' | 'past' | 'revision'> {
   /** A till's last audit record. Audit records are never changed or deleted. */
   record?: JournalledWrite | undefined

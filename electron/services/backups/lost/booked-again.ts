@@ -6,8 +6,9 @@ import { joinShift, posted } from '../../selling'
 import { lostMoney, lostSteps, type OrderStates } from './records'
 
 /**
- * Rebooks a lost sale or step to its original shift, since its cash went through that drawer. Call it during the audit
- * log's turn. Nothing is booked if the shift is closed or was also lost, or if the money moved in several shifts.
+ * Rebooks a lost sale or step to its original shift, since the cash went through that shift's drawer. Call this from
+ * within the audit log's queue. Nothing is booked if the shift is closed or was also lost, or if the money moved in
+ * several shifts.
  * @returns the parts to add to the transaction
  */
 export async function bookedAgain(

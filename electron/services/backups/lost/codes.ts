@@ -15,8 +15,8 @@ import type { OrderStates } from './records'
 const { gift, voucher } = keyspace
 
 /**
- * Reapplies the effects of a lost sale or steps to the current gift cards and vouchers.
- * @throws Refusal `NOT_BROUGHT_BACK` if a balance or the remaining uses no longer allow it
+ * Reapplies the effects of a lost sale, or of lost steps, to the current gift cards and vouchers.
+ * @throws Refusal `NOT_BROUGHT_BACK` if a card's balance or a voucher's remaining uses are no longer sufficient
  */
 export async function codesAgain(connection: Connection, states: OrderStates) {
   const keys = [...new Set([states.before ?? [], states.after].flat().flatMap(codeKeysOf))]

@@ -55,7 +55,10 @@ export async function described(
   }
 }
 
-/** Computed when the decision is made, because the order may change afterwards. Cashiers can see it, so codes are omitted. */
+/**
+ * This is computed when the decision is made, because the order can change later. Codes are omitted, because cashiers can
+ * see the result.
+ */
 export function leftBy({ before, after }: LostOrderChanges): LeftOver | undefined {
   if (!after) return undefined
   const { money, askedMinor } = summaryOf({ before, after })

@@ -27,7 +27,8 @@ export const parsed = (numbers: readonly string[]) =>
   })
 
 /**
- * A till that crashed before its sale was confirmed reuses that number, even though another till's journal has the sale.
+ * A till that crashed before its sale was confirmed reuses the sale's number, even if another till's journal has the
+ * sale.
  * @throws Refusal `NOT_BROUGHT_BACK` if another order now has one of the lost numbers
  */
 export async function requireOwnNumbers(
@@ -43,7 +44,7 @@ export async function requireOwnNumbers(
   }
 }
 
-/** A till whose sequences must skip ahead to these numbers, or it would issue them again. */
+/** A till whose sequences must skip ahead to these numbers, so that it does not issue them again. */
 export interface Behind {
   terminalId: string
   modRevision: number
@@ -51,9 +52,9 @@ export interface Behind {
 }
 
 /**
- * The sequences that have not reached the order's numbers.
- * @throws Refusal `NOT_BROUGHT_BACK` if such a till is still expected back, because its own journal applies only if its
- * sequences are unchanged
+ * The tills' sequences that have not yet reached the order's numbers.
+ * @throws Refusal `NOT_BROUGHT_BACK` if one of these tills is still expected to return, because its own journal can be
+ * replayed only if its sequences are unchanged
  */
 export async function sequencesBehind(
   { connection, replica }: Uses<'connection' | 'replica'>,

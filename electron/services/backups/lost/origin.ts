@@ -7,7 +7,7 @@ import { takenAt } from '../../selling'
 import { parsed } from './numbers'
 import { lostMoney, lostSteps, type OrderStates } from './records'
 
-/** The origin of a recovery's posting. Several steps share one posting, which uses the first step that moved money. */
+/** The origin of a recovery's posting. If several steps share the posting, the first step that moved money is used. */
 export function originOf(states: OrderStates): Posting['origin'] {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)
@@ -23,7 +23,7 @@ export function originOf(states: OrderStates): Posting['origin'] {
   return { actor, action, at, receipts: numbers.map(({ terminalId, n }) => ({ terminalId, receipt: n })) }
 }
 
-/** An order's card terminal payments and refunds that are missing from the accounts. */
+/** An order's card-terminal payments and refunds that are missing from the accounts. */
 export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
   const cardsOf = ({ payments, refunds }: Order, sign: number) =>
     [

@@ -11,12 +11,12 @@ import { merged, opsOf } from '../../selling'
 import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
-/** Each place not held for the order needs a compare, and a transaction allows 128 compares. */
+/** Each place that is not held for the order needs its own compare, and a transaction allows only 128 compares. */
 const placesAtMost = 100
 
 /**
- * Claims a recovered order's places, and releases those that it returned.
- * @param kept the keys of the claims held for it
+ * Claims a recovered order's places, and releases the places that were returned.
+ * @param kept the keys of the claims held for the order
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
 export async function placesAgain(
@@ -50,7 +50,7 @@ export async function placesAgain(
   }
 }
 
-/** A concurrent edit of the event or one of its areas rewrites its ticket types. */
+/** Any concurrent edit to the event or one of its areas also rewrites the event's ticket types. */
 function ticketTypesOf({ inventories }: ReplicaState, lines: readonly TicketLine[]) {
   const found = lines.map(({ eventId, areaId, slot, ticketType, priceType }) => {
     const inventory = inventories.get(eventId)
@@ -65,7 +65,7 @@ function ticketTypesOf({ inventories }: ReplicaState, lines: readonly TicketLine
   return [...new Map(found.map(compare => [compare.key, compare])).values()]
 }
 
-/** A performance that has moved to another plan may have lost the seat. */
+/** The seat might no longer exist if the performance has moved to another plan. */
 function isInInventory(state: ReplicaState, line: TicketLine): boolean {
   const inventory = state.inventories.get(line.eventId)
   return inventory !== undefined && placeAt(state, inventory, line) !== undefined

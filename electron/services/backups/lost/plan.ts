@@ -27,7 +27,7 @@ export interface LostSalePlan extends OrderStates {
 }
 
 /**
- * Plans the recovery of a loss. It only reads, so the list can show the outcome in advance.
+ * Plans the recovery of a loss. Nothing is written, so the list can show the outcome in advance.
  * @throws Refusal `NOT_BROUGHT_BACK`
  */
 export async function planned(
@@ -82,7 +82,7 @@ export async function keptForAll(connection: Connection, records: readonly LostR
 
 const isNote = ({ action }: OrderStep) => isAction(action, 'note-set')
 
-/** Notes never conflict, whether they were lost or written since. If there are two, the one written since wins. */
+/** Notes never cause a conflict. If there is both a lost note and one written after the restore, the latter wins. */
 function withNotes(now: Order, remembered: Order): Order {
   const { note } = lostSteps({ before: remembered, after: now }).some(isNote) ? now : remembered
   const notes = lostSteps({ before: now, after: remembered }).filter(isNote)

@@ -11,7 +11,10 @@ export interface LostRecord {
   lost: StoredLostSale
 }
 
-/** Everything missing from one order. It is recovered or written off as a whole, because each step builds on the previous one. */
+/**
+ * Everything that is missing from one order. It is recovered or written off as a whole, because each step builds on the
+ * previous one.
+ */
 export interface LostOrderChanges {
   /** The unresolved records, oldest first. */
   records: LostRecord[]
@@ -21,7 +24,7 @@ export interface LostOrderChanges {
   kv: KeyValue | undefined
   /** The order as stored in the cluster. */
   before: Order | undefined
-  /** The order as recorded in the journals. The first release did not record it for steps. */
+  /** The order as recorded in the journals. The first release did not record the order for lost steps. */
   after: Order | undefined
 }
 

@@ -145,7 +145,7 @@ it('explains in advance why something cannot be recovered, and recovers it once 
     missing: [{ orderId: taken.orderId }],
   })
 
-  // Locks are reported before payment.
+  // The locks are reported before any payment is taken.
   const sale = await holdSeats(page, 7)
   await expect(page.codes.gift({ code: 'gift' })).rejects.toMatchObject(locked)
   await expect(page.selling.quote({ basketId: sale.basketId, vouchers: ['ten'] })).rejects.toMatchObject(
@@ -220,7 +220,7 @@ it('recovers the payment of a reservation that has expired only because that pay
   const { now } = venue.clock
   venue.clock.now = () => now() + 2 * 3_600_000
   north = await venue.start('north')
-  // The other till's heartbeat from the backup holds back the venue's clock until its lease expires.
+  // The backup contains the other till's heartbeat, which holds back the venue's clock until its lease expires.
   const faster = await vi.waitFor(() => sellSeat(north, 0), { ...untilRecovered, interval: 500 })
   south = await venue.start('south')
   await reasonsAt(north).toEqual(['taken'])

@@ -61,7 +61,7 @@ it('recovers or lists each order from journals written by 0.10.0, and reuses no 
   const page: TerminalClient = createRouterClient(app.router, { context: app.openPage() })
   await page.session.signIn({ username: admin.username, password: admin.password })
 
-  // The counter made 13 orders and the web shop 3. The other 4 were imported, which 0.10.0 does not journal.
+  // The counter made 13 orders and the web shop made 3. The other 4 were imported, and 0.10.0 does not journal imports.
   expect((await page.rescue.preview(chosen)).lacks[0]).toMatchObject({ kind: 'orders', count: 20, back: 16 })
   const restoreId = newId()
   await page.rescue.restore({ ...chosen, restoreId })
@@ -70,7 +70,8 @@ it('recovers or lists each order from journals written by 0.10.0, and reuses no 
   expect(await open()).not.toContain('T01-000009')
   const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
   onTestFinished(() => keys.close())
-  // The backup lacks their event, gift card or format version, and the last one's card payment never got a response.
+  // These orders need an event, gift card or format version that the backup lacks. The last order's card payment never
+  // got a response.
   const listed = ['T02-000002', 'T01-000010', 'T01-000008', 'T01-000007', 'T01-000006']
   await expect.poll(open, untilRecovered).toEqual(listed)
   for (const [key, value] of Object.entries(values)) {

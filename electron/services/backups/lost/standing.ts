@@ -8,9 +8,9 @@ import { type ReplicaState, stateOf } from '../../../data/replica'
 import type { OrderStates } from './records'
 
 /**
- * Moves a lost order's standing tickets to available places if the original ones are now taken. A ticket's code contains
- * its slot, so the order records a move to keep the printed ticket valid.
- * @param kept the keys of the claims held for it
+ * Moves a lost order's standing tickets to available places if the original places are now taken. A ticket's code
+ * contains its slot, so the order records the move to keep the printed ticket valid.
+ * @param kept the keys of the claims held for the order
  */
 export function onFreeStandingPlaces(
   { inventories }: ReplicaState,

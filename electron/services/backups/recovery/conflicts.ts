@@ -13,8 +13,8 @@ import { idOf, type JournalledChange, ordersOf, valuesOf } from '../changes/chan
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 
 /**
- * Records a change that cannot be recovered as a conflict. Its effects on orders are added to the lost sales, which keep
- * their places.
+ * Records a conflict for a change that cannot be recovered. The change's effects on orders are added to the lost sales,
+ * which keep their places.
  * @param keys the current values of the change's keys in the cluster, after `revision`
  * @returns the writes that complete the change's replay
  */

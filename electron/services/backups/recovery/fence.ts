@@ -10,8 +10,9 @@ export class RestoreEpochChanged extends ClusterFailure {
 }
 
 /**
- * Wraps a connection so that its transactions throw `RestoreEpochChanged` once the restore epoch's key has changed. A
- * replay interrupted by a second restore then neither checks changes against the new cluster nor writes to it.
+ * Wraps a connection so that its transactions throw `RestoreEpochChanged` once the restore epoch's key has changed. If a
+ * second restore interrupts a replay, this stops the replay from checking changes against the new cluster or writing to
+ * it.
  */
 export function fenced(connection: Connection, { modRevision }: EpochReading): Connection {
   async function requireRestoreEpoch(): Promise<void> {

@@ -12,8 +12,8 @@ import type { EpochReading } from './restore-epoch'
 const { handed, recovered, conflict } = keyspace
 
 /**
- * The journalled changes that are missing from the cluster. Includes open conflicts, because another till's journal may
- * supply what they depend on. `isNews` is true if some are not listed as conflicts yet.
+ * The journalled changes that are missing from the cluster. Includes open conflicts, because another till's journal might
+ * supply what they depend on. `isNews` is true if some of the changes are not yet listed as conflicts.
  */
 export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoch, journal: ChangeJournal) {
   const dealtWith = new Set<string | undefined>()
@@ -34,7 +34,7 @@ export async function lackedBy(connection: Connection, restoreEpoch: RestoreEpoc
 /** etcd limits a request to 1.5 MiB. */
 const packedAtMost = 1_400_000
 
-/** An oversized change is sent without its values and with mismatching previous values, so that it is listed as a conflict. */
+/** An oversized change is sent without its values. Its previous values are made to mismatch, so that it is listed as a conflict. */
 function pack(change: JournalledChange): string {
   const text = deflateSync(JSON.stringify(change)).toString('base64')
   if (text.length <= packedAtMost) return text
@@ -45,8 +45,8 @@ function pack(change: JournalledChange): string {
 }
 
 /**
- * Uploads changes to the cluster, where any till can replay them. Most will already have been uploaded by another till.
- * Stops when the restore epoch's key changes, since the round may be over.
+ * Uploads changes to the cluster, where any till can replay them. Another till will usually have uploaded most of them
+ * already. Stops when the restore epoch's key changes, since the round might be over.
  */
 export async function handIn(
   connection: Connection,

@@ -15,7 +15,7 @@ import type { ReplayOptions } from './replay'
 import { type EpochReading, owesJournal, readRestoreEpoch } from './restore-epoch'
 import { createRounds } from './rounds'
 
-/** Recovers changes that the cluster has lost; see docs/internals/recovery.md. It starts before all capabilities. */
+/** Recovers changes that the cluster has lost; see docs/internals/recovery.md. Recovery starts before any capability. */
 export interface Recovery {
   /** The connection for all services. It journals their writes, waits during a recovery, and refuses writes to locked keys. */
   readonly connection: Connection
@@ -39,7 +39,10 @@ export async function openRecovery(
   const journal = openChangeJournal(ownDir, 'till', log)
   const witness = await openWitness({ ...options, journal, onDoubt: () => looking.soon(lookAgainMs) })
   const underWay = toldState(false)
-  /** Also `shut` before the first check. A failure means that the cluster rejects writes and an admin needs access to fix it. */
+  /**
+   * The state is also `shut` before the first check. A `ClusterFailure` means that the cluster rejects writes, and that
+   * an admin needs access to fix the problem.
+   */
   const door = toldState<'open' | 'shut' | ClusterFailure>('shut')
   let restoreEpoch: RestoreEpoch | undefined
   let alarms = 0

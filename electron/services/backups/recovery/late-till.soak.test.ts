@@ -91,7 +91,7 @@ it('prefers newer changes when a till returns a week later, recovers the rest, a
   const reader = programAt(await serveApi(south.page), await makeKey(south.page, 'read-sales'))
   expect(await reader(`GET /orders/${clashing.orderId}`)).toMatchObject({ status: 503 })
 
-  // Restore the same backup again with both tills on. The same side wins.
+  // Restore the same backup again with both tills running. The same changes win the conflict.
   const before = await booksOf(venue)
   await venue.restore(backup)
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)

@@ -12,8 +12,9 @@ import { nextRestoreEpoch, readRestoreEpoch, writeRestoreEpoch } from './restore
 const waitsAtMostMs = 30_000
 
 /**
- * A connection that journals a command's writes, since there may be no till running. In a restored cluster that no till
- * has seen yet, it first starts the new restore epoch, so that its writes count as made after the restore.
+ * A connection that journals a command's writes, since there might be no till running. If the cluster was restored and no
+ * till has seen it yet, the connection first starts the new restore epoch. That way, the command's writes count as made
+ * after the restore.
  * @param ownDir undefined on a computer without a till
  */
 export function journaledCommand(connection: Connection, ownDir: string | undefined, log: Log) {

@@ -7,8 +7,8 @@ import type { JournalledChange } from '../changes/change'
 const { claim, area, audit } = keyspace
 
 /**
- * Whether the places that a change claims can still be claimed. A journal holds only what a transaction wrote, but a sale
- * also depends on its event, which may now be missing, cancelled or moved.
+ * Whether the places that a change claims can still be claimed. A journal holds only what a transaction wrote. A sale
+ * also depends on its event, which might now be missing, cancelled or moved.
  * @param revision the revision of the last replayed change
  */
 export async function hasPlaces(

@@ -59,7 +59,7 @@ it('recovers every kind of change automatically, so that nothing can happen twic
   const trail = await venue.stored('audit:')
 
   await venue.replaceBy(backup)
-  // The backup contains the API key and the person. Neither may reappear, even briefly.
+  // The backup contains the API key and the person. They must not reappear, even briefly.
   const answers = new Set<number>()
   const spy = async () => answers.add((await programAt(api, revoked)('GET /customers?text=Erin')).status)
   let isOver = false

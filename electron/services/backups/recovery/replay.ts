@@ -37,8 +37,8 @@ const { handed, recovered, conflict, audit, claim, stamp } = keyspace
 export type ReplayOptions = Uses<'connection' | 'replica' | 'clock' | 'log'>
 
 /**
- * Replays all uploaded changes. Each uses one transaction, which also deletes its `handed` key and compares the restore
- * epoch, so any till can resume after a power cut and nothing is replayed twice.
+ * Replays all uploaded changes, each in one transaction. The transaction also deletes the change's `handed` key and
+ * compares the restore epoch. Any till can therefore resume after a power cut, and nothing is replayed twice.
  * @param onBack called with the audit records of each recovered change
  * @returns false if the restore epoch's key changed during the replay
  */
@@ -105,7 +105,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
         : marksOf(change, verdict, keys)
     if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
-      // Add the fence's compare here, because a packed transaction may have no room for it later.
+      // Add the fence's compare here, because the transaction might have no room for it once it is packed.
       compare: [unchanged(restoreEpochKey, reading.modRevision), ...asRead(verdict.writes, keys, revision)],
       success: [...(await opsOf(change, verdict.writes, keys)), ...marks, remove(handed.key(id))],
     })
@@ -140,7 +140,8 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   await connection.txn({ compare: [], success: [stamping] })
   const hasErased =
     doubles.length > 0 || changes.some(change => valuesOf(change, keyspace.config.erased).length > 0)
-  // A late erasure's own mark loses to a newer one, and other tills purge their data only when the mark is written.
+  // Other tills purge their data only when the erasure mark is written. A late erasure's own mark loses to a newer mark,
+  // so write it again.
   if (restoreEpoch.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
 }
@@ -156,7 +157,7 @@ function marksOf(
   keys: ReadonlyMap<string, KeyValue>,
 ): Op[] {
   const id = idOf(change)
-  // An earlier recovery's mark may hold a booking.
+  // The mark written by an earlier recovery might contain a booking.
   if (keys.has(recovered.key(id))) return []
   const [deed] = (is === 'back-without-record' ? valuesOf(change, audit) : []).map(
     ({ terminalId, at, actor, action, subject, detail }) => ({
@@ -172,7 +173,7 @@ function marksOf(
   return is === 'there' ? [mark] : [mark, remove(conflict.key(id))]
 }
 
-/** Looks up the addresses that a change releases without naming them. */
+/** Looks up the addresses that a change releases but does not name. */
 async function withAddresses(
   { connection }: ReplayOptions,
   change: JournalledChange,
@@ -185,7 +186,7 @@ async function withAddresses(
   return { ...change, writes: [...change.writes.filter(({ key }) => key !== someAddress), ...freed] }
 }
 
-/** A paid ticket takes priority over a basket. Most such baskets come from the backup and were sold long ago. */
+/** A paid ticket takes priority over a basket. Most conflicting baskets come from the backup and were sold long ago. */
 async function endHoldsOn(
   { connection }: ReplayOptions,
   writes: readonly JournalledWrite[],
@@ -207,7 +208,10 @@ async function endBasketsOf({ connection }: ReplayOptions, change: JournalledCha
 
 const comparedSinglyUpTo = 50
 
-/** Asserts that the keys are unchanged since they were read, after `revision`. Large sets are compared as one range per kind. */
+/**
+ * Builds the compares that check that the keys are unchanged since they were read (after `revision`). Large sets are
+ * compared as one range per kind.
+ */
 function asRead(
   writes: readonly JournalledWrite[],
   found: ReadonlyMap<string, KeyValue>,

@@ -38,7 +38,7 @@ export async function readRestoreEpoch(
   return { era: restoreEpoch, modRevision: kv?.modRevision ?? 0, clusterId, revision, wentBack }
 }
 
-/** Writes or deletes the restore epoch's key with compare-and-swap. The caller rereads it whether or not that succeeds. */
+/** Writes or deletes the restore epoch's key with compare-and-swap. The caller then rereads the key, whatever the result. */
 export async function writeRestoreEpoch(
   connection: Connection,
   { modRevision }: EpochReading,
@@ -59,13 +59,13 @@ export function firstRestoreEpoch({ clusterId, revision }: EpochReading): Restor
   return { eraId, houseId: eraId, clusterId, from: revision, past: {}, handedIn: [] }
 }
 
-/** A restore skips more revisions than this, while a venue writes fewer during any gap in a running till's watch. */
+/** A restore skips more revisions than this. A venue never writes this many during a gap in a running till's watch. */
 const unwatchedAtMost = 100_000
 
 /**
- * The restore epoch that follows `before` in a cluster that was rolled back. It starts with a round.
- * @param watched the last revision watched by a till that was running during the restore. It distinguishes the backup's
- * keys from those written to the restored cluster by a delayed message.
+ * The restore epoch that follows `before` in a cluster that was rolled back. The epoch starts with a recovery round.
+ * @param watched the last revision seen by a till that was running during the restore. It distinguishes the backup's keys
+ * from keys that a delayed message wrote to the restored cluster.
  */
 export async function nextRestoreEpoch(
   connection: Connection,

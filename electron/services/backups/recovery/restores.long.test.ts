@@ -93,7 +93,7 @@ it('resumes an interrupted recovery at another till or after another restore', a
   await venue.replaceBy(backup)
   const orders = (revision?: number) => venue.keys.range('order:', 'order;', { revision, countOnly: true })
   while ((await orders()).count === 0);
-  // A snapshot stands in for the node's disk at the moment of a power cut.
+  // A snapshot simulates the node's disk at the moment of a power cut.
   const cutShort = await venue.backUp()
   await venue.replaceBy(backup)
   await venue.recovered()
@@ -236,7 +236,7 @@ it('recovers a parked basket, unless it has since been recalled', async () => {
 it('ends a running till’s basket that is not in the backup, and releases a backed-up basket that has since ended', async () => {
   await using venue = await startRestoringVenue()
   const { page } = await venue.start('north')
-  // The recovery waits for a till that is off, which takes longer than a call will wait for the recovery.
+  // The recovery waits for a till that is off. That takes longer than a call is willing to wait for the recovery.
   await (await venue.start('south')).stop()
   const without = await venue.backUp()
   await page.selling.hold({ ...newSale(), wanted: seats(1) })

@@ -17,7 +17,7 @@ import {
 
 /** A running till appears in the restored cluster within this time. */
 const showsItselfMs = 5_000
-/** Including the replay that follows, selling pauses for at most half a minute. */
+/** With this limit, selling pauses for at most half a minute, including the replay that follows. */
 const waitsAtMostMs = 20_000
 
 interface RoundsOptions extends ReplayOptions {
@@ -31,8 +31,8 @@ interface RoundsOptions extends ReplayOptions {
 
 /**
  * A till's part in a recovery. In a *round*, the tills upload the changes that the cluster is missing, and one till
- * replays them. The first round follows the restore. A till that joins later with more changes starts another.
- * @returns a function that takes the next step and returns when to reread the restore epoch
+ * replays them. The first round follows the restore. If a till joins later with more changes, it starts another round.
+ * @returns a function that takes the next step, and whose result says when to reread the restore epoch
  */
 export function createRounds(options: RoundsOptions) {
   const { connection, replica, terminalId, journal, before, clock, log } = options

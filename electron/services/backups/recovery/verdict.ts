@@ -22,7 +22,7 @@ export interface RecoveryVerdict {
 
 export interface RecoverySnapshot {
   era: RestoreEpoch
-  /** The change's keys and its `recovered` mark, where they exist. */
+  /** Those of the change's keys that exist, plus its `recovered` mark if there is one. */
   keys: ReadonlyMap<string, KeyValue>
   /** False if the change claims a place that can no longer be sold. */
   hasPlaces: boolean
@@ -45,13 +45,16 @@ export function verdictOn(change: JournalledChange, found: RecoverySnapshot): Re
   if (fits && fitsTrail) return { is: 'back', writes: [...own, ...newest, ...trail] }
   if (fits && standsAlone) return { is: 'back-without-record', writes: [...own, ...newest] }
   const isBooking = own.some(({ key }) => gift.parts(key))
-  // The audit record of a non-monetary change stays valid even if the change conflicts. Keeping it lets the till's later
-  // sales still apply.
+  // The audit record of a non-monetary change stays valid even if the change conflicts. Keeping the record means that the
+  // till's later sales can still be replayed.
   const record = standsAlone && !isBooking && fitsTrail ? trail : []
   return { is: 'conflict', writes: [...own.filter(({ erases }) => erases), ...record] }
 }
 
-/** A change made by an earlier recovery is present if its original is. The mark that it wrote identifies the original. */
+/**
+ * A change made by an earlier recovery counts as present if the original change is present. The mark written by that
+ * recovery identifies the original.
+ */
 function isThere(change: JournalledChange, { era: restoreEpoch, keys }: RecoverySnapshot): boolean {
   const isDone = (id: string) => keys.has(recovered.key(id)) || isPartOf(restoreEpoch, positionOf(id))
   const isWritten = ({ key, value }: JournalledWrite) => lasting(key, keys.get(key)) === value

@@ -50,7 +50,10 @@ export async function findBackup({ folder, name }: ChosenBackup): Promise<Backup
   return file
 }
 
-/** Caches the last file's check while the file is unchanged, so that a restore does not repeat the check from its preview. */
+/**
+ * Caches the result of checking the last file for as long as the file is unchanged, so that a restore does not repeat the
+ * preview's check.
+ */
 export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
   let last: { mark: string; found: Found } | undefined
   return async ({ folder, name }: ChosenBackup): Promise<Found> => {

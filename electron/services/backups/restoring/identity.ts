@@ -43,7 +43,7 @@ export async function belongsTo(
   // The till, or its key, may be newer than the backup.
   const houseId = venue.houseId && (await venueOfJournal(ownDir, log))
   if (houseId && houseId === venue.houseId) return true
-  // A venue restored from a backup below format version 5 has a new id.
+  // A venue gets a new id if it is restored from a backup below format version 5.
   if (houseId) return !record && (await hasSoldFor(venue, ownDir)) ? undefined : false
   const seen = await kept.clusterSeen.read()
   if (seen && seen === venue.clusterId) return undefined
@@ -56,7 +56,10 @@ async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefi
   return undefined
 }
 
-/** Whether the till sold tickets for one of the venue's events before the venue got its id. Both ids start with a timestamp. */
+/**
+ * Whether the till sold tickets for one of the venue's events before the venue got its id. The order's id and the venue's
+ * id both start with a timestamp.
+ */
 async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: string): Promise<boolean> {
   const known = new Set(eventIds)
   for await (const { order } of doneIn(join(ownDir, journalName)))
@@ -65,8 +68,8 @@ async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: str
 }
 
 /**
- * The subfolder of this computer's till for a venue, or undefined if it needs a new one. When joining another computer,
- * the till for its own nodes is ignored, since this computer may be a clone of the other.
+ * The subfolder of this computer's till for a venue, or undefined if a new till is needed. When this computer joins
+ * another, the till that uses its own nodes is ignored, because this computer might be a clone of the other.
  * @throws DataFolderFailure if the last-used identity is unreadable
  */
 export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: IdentityFolders) {

@@ -85,7 +85,10 @@ export function laterOf(backup: SequencesByTerminal, record: AuditRecord): Later
 
 const recordsAtOnce = 500
 
-/** The actions in the running venue that a backup lacks. Uses audit record numbers, which survive a restore, unlike revisions. */
+/**
+ * The actions in the running venue that are missing from a backup. Compares audit record numbers, because revisions do
+ * not survive a restore.
+ */
 export async function laterInVenue(backup: VenueInBackup, connection: Connection): Promise<Laters> {
   const laters: Laters = new Map()
   for (const [till, { lastAudit }] of Object.entries(await readAllSequences(connection)))
@@ -97,7 +100,10 @@ export async function laterInVenue(backup: VenueInBackup, connection: Connection
   return laters
 }
 
-/** The actions in a till's change journal that a backup lacks. Undefined if the journal has nothing for that venue. */
+/**
+ * The actions in a till's change journal that are missing from a backup. Undefined if the journal has nothing for the
+ * backup's venue.
+ */
 export async function laterInChanges(backup: VenueInBackup, ownDir: string, log: Log) {
   let laters: Laters | undefined
   const isLater = ({ key }: { key: string }) => {
@@ -117,7 +123,7 @@ async function* doneAt(ownDir: string) {
   for (const folder of ['', ...Object.values(hostedFolders)]) yield* doneIn(join(ownDir, folder, journalName))
 }
 
-/** The orders and steps in a till's sales journals that a backup lacks. Undefined if the till has never made a sale. */
+/** The orders and steps in a till's sales journals that are missing from a backup. Undefined if the till has never made a sale. */
 export async function laterInSales(backup: VenueInBackup, ownDir: string) {
   let laters: Laters | undefined
   for await (const { order, operationId } of doneAt(ownDir)) {

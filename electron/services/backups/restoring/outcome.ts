@@ -4,8 +4,8 @@ import { lostSalesIn, missingSalesIn, restoreEpochIn, settingOf } from '../../..
 import type { Uses } from '../../../terminal/uses'
 
 /**
- * The status of a restore once its backup is in place. It is complete when this till has scanned both journals and tried
- * to recover each lost sale.
+ * The status of a restore once its backup is in place. The restore is complete when this till has scanned both journals
+ * and tried to recover each lost sale.
  */
 export function outcomeOf(
   { replica, terminalId }: Uses<'replica' | 'terminalId'>,
@@ -32,7 +32,7 @@ export function outcomeOf(
     is: 'done',
     cameBack: (restoreEpoch?.outcome?.changes ?? 0) + recovered.length,
     toDecide: new Set(sales.map(({ orderId }) => orderId)).size + conflicts.length,
-    // Terminals hosted by this till report shortly after it does.
+    // Terminals hosted by this till report shortly after the till itself.
     awaited: tills.filter(till => till.terminalId !== terminalId).map(({ name }) => name),
     uncertainMail: outbox?.clusterId === epoch ? outbox?.uncertain : undefined,
   }

@@ -12,7 +12,7 @@ import { type Laters, laterInChanges, laterInSales, laterInVenue, tally } from '
 
 /**
  * Previews the effect of restoring a backup onto a data folder's own nodes.
- * @param running absent if no venue is running on them
+ * @param running absent if no venue is running on those nodes
  */
 export async function previewOf(
   { house: venue, orders, violations }: CheckedBackup,

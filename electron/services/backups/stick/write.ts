@@ -48,7 +48,7 @@ export async function writeToStick(
   })
 }
 
-/** The drive for the next backup. A missing folder is created in its parent; if that is missing too, the backup fails. */
+/** The drive for the next backup. A missing folder is created in its parent; if the parent is missing too, the backup fails. */
 async function deviceOf(backupFolder: string): Promise<number | undefined> {
   await requireAnswer(backupFolder)
   const found = await stat(backupFolder)

@@ -20,9 +20,9 @@ export interface ZvtCommand {
 export interface Reply {
   /** The result code: 00 for success, otherwise the reason for the failure. */
   code: number
-  /** The fields of the last status information. */
+  /** The fields of the last "Status Information" message. */
   status: ZvtFields
-  /** The fields of the completion. */
+  /** The fields of the "Completion" message. */
   completion: ZvtFields
 }
 
@@ -31,8 +31,8 @@ const none: ZvtFields = new Map()
 const isConfirmation = (message: ZvtMessage) => message.control >= control.accepted
 
 /**
- * Sends a command. The terminal acknowledges it, sends statuses and receipts, and finishes with a completion or an abort.
- * The till acknowledges each of these.
+ * Sends a command. The terminal acknowledges it, sends statuses and receipts, and finishes with a completion or abort
+ * message. The till acknowledges each of these messages.
  * @throws LineFailure
  */
 export async function sendCommand(

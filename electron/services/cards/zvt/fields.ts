@@ -76,7 +76,7 @@ interface ByteSpan {
   end: number
 }
 
-/** A length below 128 is a single byte. Otherwise, that byte gives the number of length bytes that follow. */
+/** A length below 128 is stored in a single byte. For greater lengths, the first byte says how many length bytes follow. */
 function tlvSpan(data: Buffer, at: number): ByteSpan {
   const first = data[at] ?? 0
   const start = at + 1 + (first < 0x80 ? 0 : first & 0x7f)

@@ -13,7 +13,7 @@ const deaf: CardListener = { status() {}, receipt() {} }
 /** A connection on which the terminal has accepted the till. */
 interface ZvtSession {
   deviceId: string
-  /** The terminal's status byte requests an initialisation or a diagnosis. Many terminals accept payments regardless. */
+  /** Whether the terminal's status byte asks for initialisation or diagnostics. Many terminals accept payments regardless. */
   needsService: boolean
   commands: ZvtCommands
   send(command: ZvtCommand, listener?: Parameters<typeof sendCommand>[3]): Promise<Reply>

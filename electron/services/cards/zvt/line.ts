@@ -20,7 +20,7 @@ export interface ZvtConnection {
   send(control: number, data?: readonly number[]): void
   /** @throws LineFailure */
   next(withinMs: number): Promise<ZvtMessage>
-  /** Shortens the timeout for the message currently being awaited. */
+  /** Shortens the timeout of the pending `next` call. */
   hurry(withinMs: number): void
   close(): void
 }

@@ -4,7 +4,7 @@ import { failureOf, result } from './codes'
 import type { Reply } from './command'
 import { field, numberIn, type ZvtFields } from './fields'
 
-/** The order of the end-of-day totals. They follow two receipt numbers, and each has a one-byte count and a six-byte amount. */
+/** The order of the end-of-day totals. They come after two receipt numbers. Each has a one-byte count and a six-byte amount. */
 const brands = ['girocard', 'JCB', 'Mastercard', 'American Express', 'Visa', 'Diners', 'other']
 /** Trace numbers have six digits and wrap around. */
 const lastTrace = 999_999
@@ -14,7 +14,7 @@ const unknown = { is: 'unknown' } as const
 const referenceOf = (deviceId: string, receiptNumber: Buffer) =>
   `${deviceId}/${receiptNumber.toString('hex')}`
 
-/** The receipt number in a reference, if this terminal issued it. */
+/** The receipt number in a reference, if this terminal issued the reference. */
 export const receiptNumberIn = (reference: string | undefined, deviceId: string): string | undefined =>
   reference?.match(new RegExp(`^${deviceId}/(\\d{4})$`))?.[1]
 
@@ -32,9 +32,9 @@ export function outcomeOf(task: Task, deviceId: string, reply: Reply): CardOutco
 }
 
 /**
- * Derives the outcome of a task whose response was lost from the terminal's last transaction. That transaction matches
- * only if it immediately follows `before`, so the previous customer's payment or a reversal is never mistaken for the
- * task.
+ * Uses the terminal's last transaction to work out the outcome of a task whose response was lost. The transaction matches
+ * only if it immediately follows `before`, so that a reversal or the previous customer's payment is never mistaken for
+ * the task.
  */
 export function outcomeSince(
   task: Task,
@@ -60,10 +60,10 @@ function doneOf(task: Task, deviceId: string, status: ZvtFields): CardOutcome {
       deviceId,
       ...(amountMinor !== undefined && { totals: totalsOf(amountMinor, status) }),
     }
-  // A card may cover only part of the amount. Any excess is a tip, which the till does not record.
+  // A card might cover only part of the amount. Anything above the amount is a tip, which the till does not record.
   if (amountMinor !== undefined && amountMinor < task.amountMinor) return unknown
   const receiptNumber = status.get(field.receiptNumber)
-  // A masked digit is an E, and an F pads the last byte.
+  // Masked digits appear as E, and the last byte is padded with F.
   const cardLastFour = /(\d{4})f?$/.exec(status.get(field.cardNumber)?.toString('hex') ?? '')?.[1]
   return {
     is: 'done',

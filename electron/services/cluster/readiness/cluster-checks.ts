@@ -11,7 +11,7 @@ import type { ReadinessChecks, ReadinessResult } from '.'
 
 /** A cashier does not notice write latency below this. */
 const slowMs = 250
-/** Fractions of the cluster's space. Above `much`, space should be reclaimed. Above `most`, it may run out tonight. */
+/** Fractions of the cluster's space in use. Above `much`, space should be reclaimed. Above `most`, space may run out tonight. */
 const usedShare = { much: 0.8, most: troubleAt.quotaShare }
 
 /** Checks the cluster's health and this terminal's view of it. */
@@ -30,7 +30,7 @@ export function clusterChecks(options: {
 > {
   const { connection, status, health, clock } = options
   const isStopped = () => stoppedPhases.includes(status().phase)
-  /** Managers know their computers by name but not the nodes, so nodes are only counted. */
+  /** Managers know the names of their computers but not of the nodes, so report only the number of nodes. */
   const aboutNodes = (wrong: readonly { name: string }[]): ReadinessResult => ({
     ...about(wrong),
     ...(wrong.some(({ name }) => !options.computers?.some(one => one.name === name)) && { isNameless: true }),
@@ -68,7 +68,7 @@ export function clusterChecks(options: {
       const { space } = health()
       const { fileBytes, quotaBytes, endsWithDisk } = space
       if (fileBytes === undefined || quotaBytes === undefined) return { is: 'ready', state: 'unknown' }
-      // etcd refuses the write that would exceed the quota, so a full file may be a little smaller.
+      // etcd refuses any write that would exceed the quota, so a full database may be slightly smaller than the quota.
       const figure = status().phase === 'full' ? 1 : fileBytes / quotaBytes
       const is = figure > usedShare.most ? 'not-ready' : figure > usedShare.much ? 'mind' : 'ready'
       const lasts = spaceLeft(space)

@@ -5,7 +5,7 @@ import { eventsAhead } from './event-check'
 
 const nowMs = Date.parse('2026-11-20T17:00:00Z')
 
-/** Builds a state from events by name, each with its start time and sale status. */
+/** Builds a state from a map of event names to their start time and sale status. */
 function stateOf(events: Record<string, { start: string; status?: 'on-sale' | 'closed' | 'cancelled' }>) {
   const state = emptyState()
   for (const [name, { start, status = 'on-sale' }] of Object.entries(events)) {

@@ -63,10 +63,10 @@ export type Verified =
  * Verifies a code using only the terminals' public keys, without the network or the cluster.
  *
  * A code signed with a revoked (stolen) key is never reported as genuine. If it is dated after the revocation, it is
- * invalid. If it is dated before, it may be a customer's or the thief's, because the signer chooses the date. An online
- * door then checks that the order contains this place with this issue number, which a thief cannot fake. An offline door
- * leaves the decision to staff. A reprint at another terminal makes the ticket valid again. A stale key list would miss
- * the revocation, so doors refresh their list before opening.
+ * invalid. If it is dated earlier, it could be either a customer's or the thief's, because the signer chooses the date.
+ * An online door scanner then checks that the order contains this place with this issue number, which a thief cannot
+ * fake. An offline scanner leaves the decision to staff. A reprint at another terminal makes the ticket valid again. A
+ * stale key list would miss the revocation, so scanners refresh their list before the doors open.
  */
 export function verifyTicket(text: string, keysOf: (terminalId: string) => readonly TicketKey[]): Verified {
   const read = readTicketCode(text)

@@ -25,7 +25,7 @@ export function ticketKeysOf(state: ReplicaState, ownId: string): TicketKeysOf[]
 }
 
 /**
- * Revokes a key of any terminal and records the reason in the audit trail. Tickets signed with it from now on are
+ * Revokes any terminal's key and records the reason in the audit trail. Tickets signed with the key from now on are
  * invalid. If it is the terminal's newest key, the terminal stops signing (terminal-key.ts). Revoking a key again has no
  * effect.
  * @throws Refusal `NOT_FOUND`, `EDITED_MEANWHILE`

@@ -25,7 +25,7 @@ const { venue } = demoVenue
 /**
  * The demo venue as keys and values. Users who can sign in are omitted, because their passwords are hashed when they are
  * stored. The same `seed` (an integer) and `now` (an instant) produce the same bytes: `now` determines the dates, and
- * `seed` who bought what and when.
+ * `seed` determines who bought what and when.
  */
 export async function buildDemo({ seed, now }: { seed: number; now: string }): Promise<BulkEntry[]> {
   const nowMs = Date.parse(now)

@@ -11,9 +11,9 @@ export interface Calendar {
   /** The day the programme opens, in the venue's time zone. */
   readonly firstDay: Temporal.PlainDate
   instantOf(when: DemoSchedule): Temporal.Instant
-  /** The box office's opening time `days` after the first day, or before it if negative. */
+  /** The box office's opening time on the day that is `days` after the first day. `days` can be negative. */
   boxOfficeOpens(days: number): Temporal.Instant
-  /** The box office's opening time `days` before today, in epoch milliseconds. For 0, this may be in the future. */
+  /** The time when the box office opened `days` days ago, in epoch milliseconds. For 0, this may be in the future. */
   openedDaysAgo(days: number): number
 }
 

@@ -34,8 +34,9 @@ const rowPlan = z.strictObject({
 })
 
 /**
- * Rows are arcs around a single point in front of the stage. `anchor` is the edge on which all rows of the section are
- * aligned, and its direction from that point: 0 is straight back, and negative is towards the left of the plan.
+ * Rows are arcs around a single point in front of the stage. `anchor` gives the edge on which the section's rows are
+ * aligned, and the angle of that edge as seen from the point. An angle of 0 is straight back, and negative angles are
+ * towards the left of the plan.
  */
 const sectionPlan = z.strictObject({
   sectionId: id,
@@ -117,7 +118,7 @@ const when = z.union([
     at: clockTime,
   }),
 ])
-/** A day counted from the first evening, or the nth such weekday after the second; see `calendar.ts`. */
+/** A day counted from the first evening, or the nth occurrence of a weekday after the second evening. See `calendar.ts`. */
 export type DemoSchedule = z.infer<typeof when>
 
 const block = z.strictObject({
@@ -163,7 +164,10 @@ export type DemoProduction = z.infer<typeof production>
 const programme = z.strictObject({ productions: z.array(production) })
 const words = z.array(z.string()).min(1)
 
-/** `drawn` customers are generated from the lists. The `known` ones include a household and some duplicates. */
+/**
+ * `drawn` is the number of customers generated from the name lists. The `known` customers include a household and some
+ * duplicates.
+ */
 const customers = z.strictObject({
   drawn: count,
   firstNames: words,
@@ -177,7 +181,7 @@ const customers = z.strictObject({
 
 const atTill = z.strictObject({ daysAgo, till: id, amount: euros })
 
-/** The last `days` days before today, for which the venue has shift records. */
+/** The period for which the venue has shift records: the `days` days before today. */
 const week = z.strictObject({
   days: count,
   float: euros,

@@ -28,8 +28,9 @@ export function drawCustomers(random: Random): Profile[] {
 }
 
 /**
- * The pool of buyers for a performance, depending on how long ago it was. Of every five generated customers, one stopped
- * coming six months ago, and one has only come since then. A few regulars take the seats of those who are absent.
+ * The pool of buyers for a performance, depending on how long ago it was. One in five generated customers stopped coming
+ * six months ago, and another one in five only started coming then. A few regulars take the seats of those who are
+ * absent.
  */
 export function buyersAt(daysAgo: number, customers: readonly Profile[]): string[] {
   const usernames = customers.map(({ username }) => username)

@@ -10,7 +10,7 @@ import { demoVenue, managersTill } from './content'
 /** The plan on which the seated room's performances are sold. */
 export const planOfRoom = (hallId: string): PlanVersionId => ({ hallId, layoutId: 'usual', version: 1 })
 
-/** The room with numbered seats as a hall, with the plan that the manager published at `savedAt`. */
+/** Stores the seated room as a hall, with the plan that the manager published at `savedAt`. */
 export function hallEntries(sections: readonly Section[], savedAt: string): BulkEntry[] {
   const { hall, plan, planText } = keyspace
   const { layoutName, licensedCapacity, stage } = demoVenue.hall

@@ -19,7 +19,7 @@ export type DemoOutcome =
 const { config } = keyspace
 const demoKey = config.demo.key()
 
-/** The prefixes of a cluster in use. Merely starting a terminal writes none of them. */
+/** The key prefixes that show that a cluster is in use. Merely starting a terminal writes none of them. */
 const worked = ['user:', 'venue:', 'section:', 'event:', 'area:', 'ticket:', 'claim:', 'order:', 'config:']
 
 const noneUnder = (prefix: string): Compare => ({
@@ -89,7 +89,7 @@ export async function loadDemo(options: {
 
 type DemoNote = { seed: number; asOf: string; users: { username: string; password: string }[] }
 
-/** Writes the marker that the demo is being loaded, or finds the marker of an interrupted load. */
+/** Writes a marker to show that the demo is being loaded, or finds the marker left by an interrupted load. */
 async function begin(
   connection: Connection,
   note: DemoNote,

@@ -12,19 +12,19 @@ import type { DemoVisit } from './trade'
 export interface DemoAudience {
   show: Show
   visits: DemoVisit[]
-  /** An extra visit by a party, which gets unallocated places. It is not included in `visits`. */
+  /** Creates an extra visit for a party, using places that are still free. The visit is not included in `visits`. */
   oneMore(party: readonly string[], atMs: number): DemoVisit
 }
 
 const dayMs = 86_400_000
 /** The counter is busiest on the first two days of sale and in the week before the performance. */
 const rush = { firstDay: 8, secondDay: 4, lastWeek: 3, otherwise: 1 }
-/** The shares of sales that are paid in cash, and that are made to a known customer. */
+/** The share of sales that are paid in cash, and the share that are made to a known customer. */
 const cashShare = 0.3
 const knownBuyerShare = 0.3
 
 /**
- * A show's sales up to `nowMs`, in chronological order, as many as its programme entry specifies.
+ * A show's sales up to `nowMs`, in chronological order. The show's programme entry specifies how much is sold.
  * @param buyers usernames; a name listed twice buys twice as often
  */
 export function audienceOf(

@@ -35,7 +35,7 @@ export function hallSections(venue: Pick<DemoVenue, 'venue' | 'hall'>): Section[
   })
 }
 
-/** Direction of the seat at `position` of `count`, in radians, when the row lines up on the section's anchor. */
+/** The angle in radians of the seat at `position` in a row of `count` seats that is aligned on the section's anchor. */
 function seatAngle(anchor: SectionPlan['anchor'], position: number, count: number, step: number): number {
   const edge = (anchor.degrees * Math.PI) / 180
   if (anchor.edge === 'left') return edge + (position + 0.5) * step

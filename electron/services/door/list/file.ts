@@ -10,7 +10,7 @@ interface DoorListLine {
   entries?: [string, ListedEntry][]
 }
 
-/** Items per line of the file. Sales and scans can run between lines. */
+/** The number of items per line of the file. Sales and scans can be processed between lines. */
 const inLine = 200
 
 export async function readList(path: string, list: DoorList, log: Log): Promise<void> {

@@ -23,7 +23,7 @@ const isOn = ({ start, end = start }: DoorPerformance, nowMs: number) =>
 export class DoorList {
   house = noVenue
   orders = new Map<string, ListedOrder>()
-  /** By key. */
+  /** The entries, indexed by their key. */
   entries = new Map<string, ListedEntry>()
   /** The performances whose orders are fully loaded, and when that was last confirmed. */
   whole: { eventIds: string[]; atMs: number } | undefined
@@ -31,7 +31,7 @@ export class DoorList {
   aheadMs = 0
   /** Whether the list has changed since it was saved to disk. */
   isChanged = false
-  /** Cached per set of orders: each manual ticket, keyed by the order that replaced it. */
+  /** Maps each replacement order to the manual ticket that it replaced. Cached per set of orders. */
   private takenOver = new WeakMap<object, Map<string | undefined, ListedOrder['blank']>>()
   private momentOf = businessDays(noVenue.timeZone)
 
@@ -107,7 +107,7 @@ export class DoorList {
     )
   }
 
-  /** The performances whose customers may be inside: those a door is admitting to, and those cancelled or postponed today. */
+  /** The performances whose customers may be inside: those that a door is open for, and those cancelled or postponed today. */
   hosting(eventId: string | undefined): DoorPerformance[] {
     const calledOff = this.calledOff().filter(cancellation => !eventId || cancellation.eventId === eventId)
     return [...new Set([...this.admitting(eventId), ...calledOff])]
@@ -159,7 +159,10 @@ export class DoorList {
     this.today() < performance.firstDay &&
     !isOn(performance, this.now())
 
-  /** A manual ticket is treated as admitted on the day it was sold for. On a new date, its customer has yet to arrive. */
+  /**
+   * A manual ticket counts as admitted on the day that it was sold for. If the date changes, its customer counts as not
+   * yet arrived.
+   */
   needsNoScan(order: ListedOrder, { eventId, start }: Pick<DoorPerformance, 'eventId' | 'start'>): boolean {
     const manualTicket = this.blankOf(order)
     return (

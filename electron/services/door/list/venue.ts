@@ -11,7 +11,7 @@ export interface DoorPerformance extends Pick<Event, 'eventId' | 'name' | 'start
   isCancelled: boolean
   /** The performance was postponed, or a manager changed its start on the day itself. */
   isPostponed: boolean
-  /** The day it was previously scheduled for. */
+  /** The day for which the performance was previously scheduled. */
   oldDay?: number | undefined
   allowsReentry: boolean
   /** The ticket types that are valid on some days only. */
@@ -38,7 +38,7 @@ export const noVenue: DoorVenue = {
 }
 
 const dayMs = 86_400_000
-/** A door can name the performance of a ticket up to this old. */
+/** How long a door can still name the performance that an old ticket was for. */
 const namedForMs = 30 * dayMs
 
 export function doorVenueOf(state: ReplicaState, terminalId: string, nowMs: number): DoorVenue {

@@ -22,8 +22,8 @@ import { setEventWords, setTypeWords } from '../words'
 import { entriesOf, listSetting, usesOf, withEntries } from './entries'
 
 /**
- * Changes a list, then applies any new name to the events that use the old one. A retry renames any that a failure
- * missed.
+ * Changes a list, then applies any new name to the events that use the old name. If this fails part-way, a retry updates
+ * the remaining events.
  * @throws Refusal `EDITED_MEANWHILE`, including when an event has started using an entry that must be unused for this
  * change
  */
@@ -84,7 +84,7 @@ async function rename(
   if (list === 'locations' && event.location === seen.name)
     await setEventWords(options, by, eventId, { location: name })
   for (const one of types) {
-    // Two tickets of one event must not get the same name.
+    // Two ticket types in the same event must not get the same name.
     if (list === 'ticketTypes' && one.name === seen.name && types.every(other => other.name !== name))
       await setTypeWords(options, by, one, { name })
     if (

@@ -23,7 +23,7 @@ export const listSetting = (list: VenueListName) =>
     encode(value: unknown): string
   }
 
-/** `stored` with these entries. */
+/** Returns `stored` with its entries replaced by these. */
 export function withEntries(
   list: VenueListName,
   stored: StoredVenueList | undefined,
@@ -51,8 +51,8 @@ export function distinct(entries: readonly ListEntry[]): ListEntry[] {
 }
 
 /**
- * A list's stored entries, followed by any others used by events that are not over. A list that was never stored defaults
- * to the entries used by any event. A venue without price types gets the usual three.
+ * A list's stored entries, followed by any other entries that current or future events use. A list that was never stored
+ * defaults to the entries used by any event. A venue without price types gets the usual three.
  */
 export function entriesOf(
   state: ReplicaState,
@@ -73,7 +73,7 @@ const usualPriceTypes = (state: ReplicaState): ListEntry[] =>
     name: firstNames(state).priceTypes[priceType],
   }))
 
-/** For each entry of a list, by key, the number of current or future events that use it. */
+/** The number of current or future events that use each entry in a list, indexed by the entry's key. */
 export function usesOf(state: ReplicaState, list: VenueListName, nowMs: number): Map<string, number> {
   const uses = new Map<string, number>()
   for (const known of openEvents(state, nowMs))
@@ -81,7 +81,7 @@ export function usesOf(state: ReplicaState, list: VenueListName, nowMs: number):
   return uses
 }
 
-/** All lists of the venue. */
+/** All the venue's lists. */
 export function venueLists(state: ReplicaState, nowMs: number): Record<VenueListName, UsedEntry[]> {
   const of = (list: VenueListName) => {
     const uses = usesOf(state, list, nowMs)

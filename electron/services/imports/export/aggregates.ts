@@ -47,7 +47,7 @@ export function aggregatesOf(stored: ExportSnapshot) {
   return { aggregates, counts }
 }
 
-/** Adds the customers who have not been erased. @returns their names in the file, by username */
+/** Adds the customers who have not been erased. @returns their names in the file, keyed by username */
 function addUsers({ users }: ExportSnapshot, aggregates: Map<string, unknown>): Map<string, string> {
   const oldNames = new Map<string, string>()
   for (const { username, name, email = '', role, erasedAt, imported } of users) {

@@ -25,7 +25,7 @@ export interface OldEvent {
 export const oldDate = (instant: string, timeZone: string): string =>
   localAt(Date.parse(instant), timeZone).replace('T', ' ')
 
-/** The events that are or were on sale, by the venue's id. */
+/** The events that are or were on sale, keyed by the venue's event id. */
 export function oldEventsOf(stored: ExportSnapshot): Map<string, OldEvent> {
   const typesOf = groupsOf(stored.ticketTypes, type => type.eventId)
   const areasOf = groupsOf(stored.areas, area => area.eventId)

@@ -1,7 +1,7 @@
 import { keyspace } from '../../../data/keyspace'
 import type { Actor, AuditLog } from '../../../terminal/audit-log'
 
-/** Records in the audit trail who exported all customer data. Written before the data is read. */
+/** Adds an audit record of who exported all customer data. The record is written before the data is read. */
 export const recordExport = (auditLog: AuditLog, { username: actor }: Actor) =>
   auditLog.administer({
     compare: [],

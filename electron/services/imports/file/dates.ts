@@ -5,7 +5,7 @@ const yearLast = /^(?<day>\d\d?)(?<mark>[-/.])(?<month>\d\d?)\k<mark>(?<year>\d{
 const clock =
   /^(?:,?\s+|T)(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>[0-5]\d)(?:\.\d+)?)?\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|UTC|[+-]\d\d:?\d\d)?$/i
 
-/** A parsed date from the file. A missing time defaults to noon, which falls on that business day in every venue. */
+/** A date parsed from the file. A missing time defaults to noon, which is on the same business day in every venue. */
 export interface ParsedDate {
   atMs: number
   hasTime: boolean
@@ -16,7 +16,7 @@ export type SlashOrder = 'day' | 'month' | 'either' | 'day-first' | 'month-first
 
 const slashDatesIn = (json: string) => [...json.matchAll(/"\s*(\d\d?)\/(\d\d?)\/\d{4}[^"m]{0,24}"/gi)]
 
-/** Infers the order from dates in this JSON whose day is 13 or higher; undefined if there is no such date. */
+/** Infers whether the day or month comes first from dates in this JSON whose day is 13 or higher. Undefined if there are none. */
 export function slashOrderIn(json: string): SlashOrder | undefined {
   const dates = slashDatesIn(json)
   const hasDayAt = (place: 1 | 2) => dates.some(date => Number(date[place]) > 12)

@@ -15,6 +15,6 @@ export const eventIdOf = (oldId: string): string => idOf(oldId, 'event')
 export const usernameOf = (oldName: string, email: string): string =>
   idOf(oldName, 'user', email.toLowerCase())
 
-/** Short, because a ticket's code contains it. */
+/** The id is kept short, because it is part of a ticket's code. */
 export const typeIdOf = (name: string): string =>
   /^[\w.-]{1,24}$/.test(name) ? name : `type-${hash('sha256', name).slice(0, 10)}`

@@ -60,7 +60,7 @@ export function readShop(lines: readonly ShopFileLine[], locale: Locale): Import
   }
 }
 
-/** Asks once if neither the flags nor the file show whether the day or the month comes first. */
+/** Asks the user once if neither the flags nor the file show whether the day or the month comes first. */
 function slashOrderOf(lines: readonly ShopFileLine[], { dates }: Locale, ask: AskShopQuestion): SlashOrder {
   const order = dates === 'day-first' || dates === 'month-first' ? dates : slashOrderIn(JSON.stringify(lines))
   if (order) return order
@@ -74,7 +74,7 @@ function slashOrderOf(lines: readonly ShopFileLine[], { dates }: Locale, ask: As
   return 'day'
 }
 
-/** The names of the fields of `given`, at any depth, that `read` lacks. */
+/** The names of the fields, at any depth, that are in `given` but not in `read`. */
 function droppedFields(given: unknown, read: unknown): string[] {
   if (!(given instanceof Object && read instanceof Object) || given === read) return []
   return Object.entries(given).flatMap(([name, value]) =>
@@ -111,7 +111,7 @@ function byKind(
 
 export const withoutAddress = 'The person comes in without an address, and cannot sign in.'
 
-/** Keyed by their name in TickETCD. */
+/** The users, keyed by their name in TickETCD. */
 function usersOf(read: readonly ShopFileRecord<'user'>[], ask: AskShopQuestion): Map<string, ShopUser> {
   const owners = new Map<string, ShopFilePosition>()
   const usable = (email: string, where: ShopFilePosition) => {
@@ -131,7 +131,7 @@ function usersOf(read: readonly ShopFileRecord<'user'>[], ask: AskShopQuestion):
   )
 }
 
-/** Keyed by their id in TickETCD, each with its ticket types. */
+/** The events with their ticket types, keyed by their id in TickETCD. */
 function eventsOf(all: All, ask: AskShopQuestion): Map<string, ShopEvent> {
   const events = new Map<string, ShopEvent>()
   for (const {

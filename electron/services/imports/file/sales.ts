@@ -9,8 +9,8 @@ export type ShopLookup = (
 ) => { user: ShopUser; event: ShopEvent } | undefined
 
 /**
- * The valid purchases, in file order. Any further tickets that the counts show as sold get a sale without a buyer, so
- * that the revenue matches TickETCD's and their places are not sold again.
+ * The valid purchases, in file order. If the file counts more tickets as sold, they get a sale without a buyer. This
+ * makes the revenue match TickETCD's and stops those places from being sold again.
  */
 export function salesOf(
   purchases: readonly { where: ShopFilePosition; parts: string[]; value: ShopRecordValue<'purchase'> }[],

@@ -5,7 +5,7 @@ import { event } from '#shared/events/event'
 import { listedNames } from '#shared/events/venue-lists'
 import { dateIn, type SlashOrder } from './dates'
 
-/** TickETCD stores none of these. */
+/** Regional settings, none of which TickETCD stores. */
 export interface Locale {
   currency: string
   timeZone: string

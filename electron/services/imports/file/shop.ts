@@ -29,10 +29,10 @@ export interface ShopUser extends Omit<ShopRecordValue<'user'>, 'email'> {
 
 export interface ShopOffer extends ShopRecordValue<'ticket'> {
   where: ShopFilePosition
-  /** The id of its ticket type and of its area. */
+  /** The id of both the offer's ticket type and its area. */
   type: string
   name: string
-  /** The number of its places taken by the accepted sales. */
+  /** How many of the offer's places are taken by the accepted sales. */
   sold: number
 }
 
@@ -40,7 +40,7 @@ export interface ShopEvent extends ShopRecordValue<'event'> {
   where: ShopFilePosition
   eventId: string
   oldId: string
-  /** By name. */
+  /** Keyed by name. */
   offers: Map<string, ShopOffer>
 }
 

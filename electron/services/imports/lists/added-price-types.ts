@@ -8,7 +8,10 @@ const setting = listSetting('priceTypes')
 const idsOf = (types: readonly Pick<NewTicketType, 'prices'>[]) =>
   types.flatMap(({ prices }) => prices.map(price => price.priceType))
 
-/** Price types that an imported programme adds to the venue's list are removed with the last imported performance using them. */
+/**
+ * Tracks the price types that an imported programme adds to the venue's list. Each is removed with the last imported
+ * performance that uses it.
+ */
 export function openAddedPriceTypes(
   { connection, replica, clock }: ListImportDependencies,
   events: readonly ExistingRecord[],

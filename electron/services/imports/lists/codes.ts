@@ -59,7 +59,7 @@ export async function giftShelf({
     return { code: codeOf(held), balanceMinor, currency, until, ...(isCancelled && { isCancelled }) }
   }
 
-  /** The liability reaches the accounts through the audit trail, as for a card that a manager issues. */
+  /** The liability is posted to the accounts through the audit trail, just as when a manager issues a card. */
   function owed({ key }: ExistingRecord<StoredGift>, moreMinor: number, currency: string): Deed[] {
     const detail = { amountMinor: Math.abs(moreMinor), currency }
     return moreMinor === 0
@@ -105,7 +105,7 @@ export async function giftShelf({
       const had = held.value
       const here = entryOf(held)
       if (!isFromFiles(had) || had.currency !== currency) {
-        // A balance that has fallen in both systems was spent twice, even if the two balances are equal.
+        // If the balance has fallen in both systems, the card was spent twice, even if the two balances are equal.
         const hasFallen =
           had.brought && had.state !== 'cancelled' && (isCancelled || said.balanceMinor < had.issuedMinor)
         const isSame =
@@ -184,7 +184,8 @@ export async function voucherShelf({
         : { fate: 'kept', here }
     },
     restore: async (held, value) => (value ? saved(held, value)() : { held, ops: [remove(held.key)] }),
-    // A file cannot restrict a voucher to certain events, and without that restriction it would be worth more.
+    // Skip vouchers that are restricted to certain events. A file cannot express the restriction, so they would be worth
+    // more.
     entries: () =>
       records.flatMap(held => {
         const { discount, maxUses, uses, eventIds } = held.value

@@ -41,7 +41,7 @@ const answerOf = ({ isGiven, at, source, isUndated }: NonNullable<User['consents
   ...(!isUndated && { at }),
 })
 
-/** @param fillsOnly only fill in missing details, as for a ticket list, whose orders may be old */
+/** @param fillsOnly only fill in missing details. Used for ticket lists, whose orders may be old. */
 export async function customerShelf(
   { parts: { connection, clock }, importId }: ListImportContext,
   { fillsOnly = false } = {},
@@ -61,7 +61,7 @@ export async function customerShelf(
     const { email, phone, brought, notes } = held.value
     for (const [sign, text] of [
       ['@', email?.toLowerCase()],
-      // A customer who shares an email address has it in their notes.
+      // If a customer shares an email address with someone else, the address is stored in their notes.
       ...(notes?.includes('@') ? notes.split('\n').map(line => ['@', line.toLowerCase()] as const) : []),
       ['+', phoneEnd(phone)],
       ['#', brought?.oldId],
@@ -147,7 +147,7 @@ export async function customerShelf(
     const consents = { ...had?.consents }
     for (const purpose of purposes) {
       const [said, last] = [answers[purpose], consents[purpose]]
-      // An opt-out that still has the consent's date must have been given later.
+      // An opt-out with the same date as the consent must have been given later, so ignore its date.
       const answer =
         said && !said.isGiven && last?.isGiven && said.at === last.at ? { ...said, at: undefined } : said
       if (!answer || (!answer.at && answer.isGiven === last?.isGiven)) continue
@@ -251,7 +251,7 @@ export async function customerShelf(
     if (had.address && (isAddressPart || isKnownAddress) && said.address !== had.address)
       said.address = undefined
     const other = ownerOf(said.email)
-    // A customer who shares an email address has it in their notes.
+    // If a customer shares an email address with someone else, the address is stored in their notes.
     const isShared =
       other && keptOf(other) !== held && !had.notes?.toLowerCase().includes(`${said.email}`.toLowerCase())
     if (isShared && !fillsOnly) said.notes = withLines(said.email, said.notes ?? '')
@@ -265,7 +265,7 @@ export async function customerShelf(
       ? { ...entry, consents: newsletter && { newsletter } }
       : entry
     const given = details.filter(field => said[field] && !isStranger && (replaces || !had[field]))
-    // Without a customer number, neither `J Smith` nor another person at the same address replaces `John Smith`.
+    // Without a customer number, `John Smith` is not renamed to `J Smith`, or to another person at the same address.
     const isCorrected =
       isAlike(entry, had) &&
       personKey(said.name) !== personKey(had.name) &&
@@ -287,7 +287,7 @@ export async function customerShelf(
     if (said.email && isFurtherAddress) fields.notes = withLines(fields.notes, said.email)
     // The notes combine several columns, so a line missing from a file may just be an empty cell.
     if (fields.notes) fields.notes = withLines(had.notes, fields.notes)
-    // A later file finds the customer by this number. The venue's own export uses the username instead.
+    // Store the number so that later imports can find the customer. The venue's own export uses the username instead.
     const getsNumber =
       !fillsOnly && !had.brought?.oldId && oldId !== had.username && under('#', oldId).length === 0
     const value = changed(had, fields, importId, getsNumber ? oldId : undefined)

@@ -23,7 +23,7 @@ export function singlePrice({ inventories }: ReplicaState, { eventId }: Event): 
   return prices.size === 1 ? [...prices][0] : undefined
 }
 
-/** The prices of each zone and standing area, by its name. Undefined unless each has one ticket type. */
+/** The prices for each zone and standing area, with its name. Undefined unless each has exactly one ticket type. */
 function pricesByPart(state: ReplicaState, event: Event) {
   const inventory = state.inventories.get(event.eventId)
   const zones = (event.plan && state.plans.get(planKey(event.plan))?.value.zones) ?? []
@@ -39,7 +39,7 @@ function pricesByPart(state: ReplicaState, event: Event) {
   return isPlain ? all : undefined
 }
 
-/** Undefined unless the first prices differ. */
+/** The first price of each zone and standing area. Undefined if they are all the same. */
 export function partPrices(state: ReplicaState, event: Event): EventToPrice['partPrices'] {
   const all = pricesByPart(state, event)?.map(({ name, prices }) => ({
     name,
@@ -48,7 +48,7 @@ export function partPrices(state: ReplicaState, event: Event): EventToPrice['par
   return new Set(all?.map(price => price.priceMinor)).size > 1 ? all : undefined
 }
 
-/** The zones of a plan that have seats, each with the names of the sections that contain those seats. */
+/** A plan's zones that have seats, each with the names of the sections that contain those seats. */
 export function zonesOf(state: ReplicaState, plan: Pick<PlanVersion, 'sections' | 'zones'>) {
   const { venueId } = termsOf(state, {})
   const painted = plan.sections.map(({ sectionId, name }) => {

@@ -35,7 +35,7 @@ type StoredEvent = ReturnType<typeof keyspace.event.read>
 /** A show that returns after a break longer than this is a new production. */
 const breakAtMostMs = 180 * 86_400_000
 
-/** The fields that customers have relied on. */
+/** The fields that customers rely on once they have bought tickets. */
 const printed = ['name', 'start', 'end', 'doors', 'currency'] as const
 
 const sameDate = ({ name, start }: Pick<Event, 'name' | 'start'>) => `${Date.parse(start)} ${folded(name)}`
@@ -66,7 +66,7 @@ export async function eventShelf({
       .get(sameDate(entry))
       ?.find(({ value }) => value.brought?.importId !== importId || !location || value.location === location)
 
-  /** A comparison that checks that none of the event's places is taken; undefined if one already is. */
+  /** A comparison that fails if any of the event's places is taken. Undefined if a place is already taken. */
   const unsold = (event: Event) =>
     requireOnlyBlocks(connection, event).catch((error: unknown) =>
       isRefusal(error, 'STILL_CLAIMED') ? undefined : Promise.reject(error),

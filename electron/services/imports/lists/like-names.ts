@@ -27,7 +27,7 @@ export const sharesWord = (one: CustomerToMatch, other: User) =>
 export const fullWordsIn = (name: string) =>
   wordsOf(name).filter(word => word.length > 2 && !titles.has(word)).length
 
-/** Whether both names have a first name or initial in addition to their shared words, and those start differently. */
+/** Whether each name has a first name or initial besides the words they share, and these begin with different letters. */
 export function hasOtherFirstName(one: CustomerToMatch, other: User): boolean {
   const [own = [], theirs = []] = [one, other].map(({ name }) =>
     wordsOf(name).filter(word => !titles.has(word)),

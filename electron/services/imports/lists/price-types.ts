@@ -54,7 +54,7 @@ export function priceTypeOf(state: ReplicaState, said: string, isFree = false) {
   return { priceType, priceName: name }
 }
 
-/** Maps each price name to its price type, where the type has a different name or the performance does not offer it. */
+/** Maps price names to price types. Includes only types that have a different name or that the performance does not offer. */
 export function takenAs(state: ReplicaState, { kind, entries }: ImportEntries): Record<string, string> {
   const pairs = new Map<string, string>()
   for (const { otherPrices: others = [] } of kind === 'events' ? entries : [])

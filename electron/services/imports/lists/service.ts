@@ -121,7 +121,7 @@ export function createImports(parts: ListImportDependencies): Imports {
     return verdicts
   }
 
-  /** A shelf can be large, so release it if its import is abandoned. */
+  /** The loaded records can use a lot of memory, so release them if the import is abandoned. */
   let forget = () => {}
   function keep(open: typeof last) {
     forget()

@@ -25,7 +25,7 @@ export interface ImportWrite {
   ops: Op[]
   guards?: Compare[]
   entries?: AuditLogEntry[]
-  /** Its key was just generated, so no one else can have written it. */
+  /** The record's key was just generated, so no one else can have written it. */
   isFresh?: true
   /** The number of rows that this write imports. */
   rows?: { made: number; changed: number }
@@ -42,7 +42,7 @@ export interface EntryImportResult<Value extends ImportableRecord = ImportableRe
   after?: ListEntry | undefined
   /** The prices of the entry's tickets, if they come from the venue. */
   prices?: number[] | undefined
-  /** The record for this entry, provided by shelves that others build on. */
+  /** The record for this entry. Set by importers that other importers depend on. */
   held?: ExistingRecord<Value>
   /** Not called in an import preview. */
   write?(): ImportWrite | Promise<ImportWrite>
@@ -68,14 +68,14 @@ export interface ImportedRecords<Value extends ImportableRecord = ImportableReco
   /** Any further writes needed once all records are restored. */
   consequences?(): ImportWrite[] | Promise<ImportWrite[]>
   nameOf(held: ExistingRecord<Value>): string
-  /** The number of rows behind an import's change to the record. Defaults to one. */
+  /** The number of imported rows that contributed to the record's change. Defaults to one. */
   rowsOf?(held: ExistingRecord<Value>): number
 }
 
 /** All records of one kind, read at the start of an import. */
 export interface ListImporter<Entry, Value extends ImportableRecord = ImportableRecord>
   extends ImportedRecords<Value> {
-  /** Decides the fate of an entry. From then on, the shelf behaves as if the entry had been written. */
+  /** Determines an entry's outcome. From then on, the importer behaves as if the entry had been written. */
   take(entry: Entry, turn: ImportBatch): EntryImportResult<Value> | Promise<EntryImportResult<Value>>
   /** Called after the last entry. Returns the entries for these performances that the file should have contained but does not. */
   unlisted?(eventIds: readonly string[]): Promise<Entry[]>
@@ -149,11 +149,11 @@ export const made = <Value extends ImportableRecord>(
   brought: { ...from, isMade: true, mark: markOf(value) },
 })
 
-/** A new state of a record, marked as untouched if the current state is. */
+/** Returns a record's new state, marked as untouched if the current state is untouched. */
 export const markedAgain = <Value extends ImportableRecord>(value: Value, next: Value): Value =>
   isUntouched(value) ? { ...next, brought: { ...value.brought, mark: markOf(next) } } : next
 
-/** A record remembers only a few imports. Undoing an earlier one treats the record as changed since, and leaves it alone. */
+/** A record remembers only its last few imports. Undoing an older import treats the record as modified and leaves it alone. */
 function shortened(brought: ImportOrigin, left = 4): ImportOrigin {
   if (!brought.before) return brought
   if (left === 0) return { ...brought, mark: '', before: {} }
@@ -163,7 +163,7 @@ function shortened(brought: ImportOrigin, left = 4): ImportOrigin {
 
 /**
  * Applies these fields to a record, and stores their previous values.
- * @param oldId its number in the old system, used if it has none yet
+ * @param oldId the record's number in the old system, stored only if it has no number yet
  * @returns undefined if nothing changes
  */
 export function changed<Value extends ImportableRecord>(

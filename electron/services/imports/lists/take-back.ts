@@ -25,7 +25,7 @@ interface UndoImportRequest {
 export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest) {
   const isOwn = ({ value }: ExistingRecord) => value.brought?.importId === importId
   const isChangedLater = ({ value }: ExistingRecord) => wasChangedAfter(value, importId)
-  /** Records that survived an earlier undo because this import's orders needed them are removed along with those orders. */
+  /** An earlier undo may have kept records that this import's orders needed. They are now removed along with those orders. */
   const isLeftOver = ({ value }: ExistingRecord) =>
     earlier.includes(value.brought?.importId ?? '') && isFromFiles(value) && !value.brought?.before
   /** The import's row count on the first attempt. */
@@ -45,7 +45,7 @@ export function createTakeBack({ importId, isTrial, earlier }: UndoImportRequest
         .filter(isChangedLater)
         .map(held => [held, isUntouched(held.value) ? 'later-import' : 'changed-here']),
     )
-    // Restoring a record may have to wait until another one releases a seat or an address.
+    // A record may not be restorable until another record releases a seat or an address.
     for (let waiting = kept.records.filter(isOwn), tried = 0; waiting.length !== tried; ) {
       tried = waiting.length
       for (const held of waiting) {

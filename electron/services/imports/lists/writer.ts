@@ -6,20 +6,20 @@ import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../../data/keyspace'
 import type { ImportWrite, ListImportContext } from './shelf'
 
-/** A transaction can hold 128 comparisons; with 122 of them, it can hold 732 operations. */
+/** A transaction can hold up to 128 comparisons. With 122 comparisons, it can hold 732 operations. */
 const guardsAtMost = 120
 const opsAtMost = 600
 
 /** The update to an import's record after a batch is imported or the import is undone. */
 type ImportCompletion = Partial<Pick<ImportRecord, 'state' | 'stayed' | 'lastOrder'>>
 
-/** A record changed after the shelf was read. Nothing in the last transaction was written. */
+/** Thrown if a record changed after the importer read it. Nothing in the last transaction was written. */
 export class Outdated extends Error {}
 
 /**
  * Batches writes into transactions. Each includes its audit record and the import's own key, so an import can safely be
- * interrupted at any point. Open the writer before reading the shelf, so that no other import of the same kind can write
- * unnoticed.
+ * interrupted at any point. Open the writer before reading the existing records, so that no other import of the same kind
+ * can write unnoticed.
  */
 export async function openWriter(
   { parts: { connection, auditLog, replica }, by }: ListImportContext,
@@ -34,9 +34,9 @@ export async function openWriter(
   let record: ImportRecord = opened.kvs[0] ? keyspace.listImport.edit(opened.kvs[0]) : first
   let waiting: ImportWrite[] = []
   let opsWaiting = 0
-  /** The number of pending writes that compare their own record. */
+  /** The number of pending writes that need a comparison on their own record. */
   let compares = 0
-  /** Keyed by text to deduplicate them, because many writes share a guard. */
+  /** Many writes share a guard, so the guards are keyed by their text to remove duplicates. */
   const guards = new Map<string, Compare>()
   const written = new Set<string>()
   /** The transaction in flight. The till prepares the next one in the meantime. */
@@ -76,14 +76,14 @@ export async function openWriter(
     if (writes.some(write => write.isLarge)) await replica.reached(revision)
   }
 
-  /** Sends the pending writes once the previous transaction has committed. If that one failed, nothing more is sent. */
+  /** Sends the pending writes once the previous transaction has committed. If it failed, nothing more is sent. */
   async function handOver(end: ImportCompletion = {}): Promise<void> {
     await sent
     const { state = record.state, stayed = record.stayed } = end
     const isEnded = record !== first && (state !== record.state || stayed !== record.stayed)
     if (waiting.length === 0 && !isEnded) return
     sent = send(waiting, [...guards.values()], end)
-    // The next caller to await it gets the error.
+    // The next caller to await `sent` gets the error.
     sent.catch(() => {})
     waiting = []
     compares = opsWaiting = 0
@@ -105,7 +105,7 @@ export async function openWriter(
       const keys = ops.flatMap(op => ('key' in op ? op.key : []))
       const size = ops.length + (write.entries?.length ?? 0)
       const isFull = compares + guards.size + own.length >= guardsAtMost || opsWaiting + size > opsAtMost
-      // A transaction may write each key only once, and its comparisons run before its writes.
+      // A transaction can write each key only once, and its comparisons run before its writes.
       if (isLarge || isFull || [...keys, ...own.map(guard => guard.key)].some(one => written.has(one)))
         await handOver()
       for (const one of keys) written.add(one)

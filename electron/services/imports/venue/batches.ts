@@ -7,7 +7,7 @@ export interface Unit {
   ops: Op[]
 }
 
-/** The most that `packed` can nest in one transaction, and well below etcd's 1.5 MiB limit. */
+/** The most that `packed` can nest in one transaction. The size is well below etcd's 1.5 MiB limit. */
 const atMost = { guards: 96, ops: 2_900, characters: 400_000 }
 
 /** Asserts that no key exists under `prefix`, optionally starting at the key `from`. */
@@ -20,8 +20,8 @@ export const noneUnder = (prefix: string, from = prefix): Compare => ({
 })
 
 /**
- * Groups whole units into transaction-sized batches. Among guards that end at the same key the first wins; among writes
- * to the same key the last wins.
+ * Groups whole units into transaction-sized batches. If several guards end at the same key, the first is kept. If several
+ * writes have the same key, the last is kept.
  */
 export function* batchesOf(units: Iterable<Unit>): Generator<Unit> {
   const guards = new Map<string, Compare>()

@@ -24,7 +24,7 @@ export async function bringIn(run: VenueImportRun, missing: Missing, hashesFully
   await finish(run, 'done')
 }
 
-/** Records the end of the import in the importer's audit trail (only once), then in the import record. */
+/** Records the end of the import, first in the importer's audit trail (only once) and then in the import record. */
 export async function finish(run: VenueImportRun, state: 'done' | 'taken-back'): Promise<void> {
   const { importId } = run.record
   await run.importer.auditLog.administer({

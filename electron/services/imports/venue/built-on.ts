@@ -3,7 +3,7 @@ import { keyspace } from '../../../data/keyspace'
 import { uuidForm } from '../file/ids'
 import type { VenueImportRun } from './run'
 
-/** The data that belongs to an import at one revision. */
+/** The data that belongs to an import, read at a single revision. */
 export interface Holdings {
   revision: number
   /** The keys of one kind that the import created, in order. */
@@ -56,7 +56,7 @@ export async function holdingsOf(run: VenueImportRun): Promise<Holdings> {
   const uuids = new RegExp(uuidForm, 'g')
   for await (const { kvs } of run.connection.pages('', { revision }))
     for (const kv of kvs) {
-      // These only refer to another key, which is reported separately.
+      // These keys only refer to another key, which is reported separately.
       const isSecondHand =
         isOf(kv, audit, step, purchase, outbox) || (isOf(kv, claim) && kv.value.includes('"orderId"'))
       if (isSecondHand || run.wroteAt(kv.createRevision)) continue

@@ -9,7 +9,7 @@ import type { VenueImportTerms } from './terms'
 
 const halfDayMs = 12 * 3_600_000
 
-/** An event stays a draft until its orders are imported, so that no till can sell their places. */
+/** An event stays a draft until its orders are imported, so that no till can sell the places that those orders need. */
 export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
   const { eventId, oldId, name, description, location, type, date, offers } = from
   const event: Event = {
@@ -20,7 +20,7 @@ export function draftUnit(from: ShopEvent, terms: VenueImportTerms): Unit {
     location,
     type,
     start: new Date(date.atMs).toISOString(),
-    // The start time is unknown, so it stays on sale all day.
+    // The start time is unknown, so the event stays on sale all day.
     ...(!date.hasTime && { salesUntil: new Date(date.atMs + halfDayMs).toISOString() }),
     venueId: terms.venueId,
     status: 'draft',

@@ -50,7 +50,7 @@ export async function findImport(connection: Connection, isIt: (record: StoredIm
 }
 
 /**
- * Compares TickETCD's data with the venue's and writes the missing records, unless this is a preview or there are
+ * Compares TickETCD's data with the venue's and writes the missing records. Writes nothing in a preview, or if there are
  * unanswered questions.
  * @throws ImportFailure
  */

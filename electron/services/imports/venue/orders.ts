@@ -15,8 +15,8 @@ const dayMs = 86_400_000
 const seller = 'TickETCD'
 
 /**
- * Converts the sales to orders of the import's own till, in date order. The same file and record always produce the same
- * orders, so those already counted in `sequences` are skipped.
+ * Converts the sales to orders at the import's own till, in date order. The same file and import record always produce
+ * the same orders, so orders that `sequences` already counts are skipped.
  */
 export function* orderUnits(
   sales: readonly ShopSale[],
@@ -39,8 +39,8 @@ function* pastSales(
   sales: readonly ShopSale[],
   { importId, startedAt, terms }: StoredImport,
 ): Generator<PastSale> {
-  // TickETCD's generator produces future purchase dates. Backdate them so that they count towards neither today nor a
-  // later day.
+  // TickETCD's generator produces future purchase dates. Backdate those sales so that they do not count towards today or
+  // later.
   const nowMs = Date.parse(startedAt)
   const dated = sales.map(sale => {
     const saidMs = sale.purchase?.date.atMs ?? Math.min(sale.event.date.atMs, nowMs - dayMs)

@@ -47,8 +47,9 @@ function personUnit(
 }
 
 /**
- * Timestamps preserve the order of favourites. In TickETCD a notification is `active` once it has been sent; here it is
- * `active` while pending. None is armed, so a limit reached before the import triggers no email.
+ * Timestamps preserve the order of favourites. In TickETCD, a notification is `active` once it has been sent. Here, it is
+ * `active` while it is pending. Imported notifications are not armed, so a limit that was reached before the import
+ * triggers no email.
  */
 export function* requestUnits(
   { favourites, notifications }: Pick<ImportedShop, 'favourites' | 'notifications'>,

@@ -15,7 +15,7 @@ export interface Importer {
   by: Actor
 }
 
-/** Runs an import's transactions in sequence. The data passes the audit after each, so a crash is safe at any point. */
+/** Runs an import's transactions in sequence. Each leaves the data able to pass the audit, so a crash is safe at any point. */
 export interface VenueImportRun {
   readonly connection: Connection
   /** The user running the import, and the audit trail that records it. */

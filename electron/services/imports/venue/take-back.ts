@@ -25,7 +25,7 @@ const {
 } = keyspace
 
 /**
- * Removes an import's data, last order first, so that the import can resume from wherever this stops.
+ * Removes an import's data, starting with the last order, so that the import can resume if the removal stops part-way.
  * @returns descriptions of the changes that depend on the import. If there are any, nothing is removed.
  */
 export async function takeBack(run: VenueImportRun): Promise<string[]> {

@@ -48,7 +48,10 @@ export function termsOf(state: ReplicaState, given: Partial<Locale>): VenueImpor
   }
 }
 
-/** Creates a venue if there is none, and adds the file's static lists to the venue's. Undoing the import reverts neither. */
+/**
+ * Creates a venue if there is none, and adds the file's static lists to the venue's lists. Undoing the import reverts
+ * neither change.
+ */
 export async function prepareVenue(
   connection: Connection,
   state: ReplicaState,

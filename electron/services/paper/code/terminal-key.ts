@@ -17,8 +17,8 @@ export interface TerminalKey {
    */
   list(): Promise<void>
   /**
-   * Generates a new key for an admin signed in at this terminal. A stolen computer never gets one automatically, even if
-   * it is restarted or its key file is deleted.
+   * Generates a new key at the request of an admin who is signed in at this terminal. A stolen computer never gets a new
+   * key automatically, even if it is restarted or its key file is deleted.
    * @throws Refusal `EDITED_MEANWHILE`
    */
   renew(by: Pick<SessionUser, 'username'>, step: { operationId: string }): Promise<void>
@@ -30,8 +30,8 @@ interface TerminalKeyOptions extends TerminalParts {
 }
 
 /**
- * Opens this terminal's key, generating a key pair on first start. The terminal's permanent record lists the public key
- * after those of earlier key files, so that tickets signed with older keys stay valid at the door.
+ * Opens this terminal's key, generating a key pair on first start. The public key is appended to the list in the
+ * terminal's permanent record. Earlier keys stay on the list, so tickets signed with them remain valid at the door.
  */
 export async function openTerminalKey(options: TerminalKeyOptions): Promise<TerminalKey> {
   const { replica, terminalId, clock, ticketKey } = options

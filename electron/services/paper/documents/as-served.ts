@@ -2,8 +2,8 @@ import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../../../data/replica'
 
 /**
- * Returns the order with its seller set to the person who took the payment that dates the receipt: the settling payment,
- * or else the last deposit. One cashier may make a reservation and another take the payment.
+ * Returns the order with its seller set to whoever took the payment shown on the receipt: the final payment, or else the
+ * last deposit. The cashier who took it may not be the one who made the reservation.
  */
 export function asServed({ staff }: Pick<ReplicaState, 'staff'>, order: Order): Order {
   const paid = order.payments.filter(({ receipt }) => receipt)

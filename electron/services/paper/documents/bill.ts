@@ -130,7 +130,10 @@ export const uncountedItemsOf = (
     amount: '–',
   }))
 
-/** The venue's own note may also say "enjoy the show", so omit it once the order has ended or its performance is over. */
+/**
+ * Omit the thanks once the order has ended or its performance is over. Omit the venue's note too, as it may say "enjoy
+ * the show".
+ */
 function thanksFor(order: Order, venue: DocumentVenue, changedAt?: string): string {
   const { text } = wordingOf(venue)
   if (order.lines.length === 0) return venue.note ?? text.plainThanks

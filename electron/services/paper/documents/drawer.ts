@@ -5,7 +5,7 @@ import { type Signatures, zSignature } from './signatures'
 import { type DocumentVenue, issuerOf, paperVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** A cash drawer document headed with the venue's name. */
+/** A cash drawer document with the venue's name in its header. */
 export interface HeadedDocument extends DrawerDocument {
   venue: DocumentVenue
   issuer: string[]

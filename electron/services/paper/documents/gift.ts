@@ -25,7 +25,7 @@ export function giftsOf(order: Order): number[] {
   )
 }
 
-/** The gift cards issued for some of the order's refunds. Their positions count down from -1, following the refund's index. */
+/** The gift cards issued for some of the order's refunds. Each card's position is -1 minus its refund's index. */
 export const creditsOf = (order: Order, among = order.refunds): number[] =>
   among.flatMap(refund => (refund.newGiftMinor ? [-1 - order.refunds.indexOf(refund)] : []))
 

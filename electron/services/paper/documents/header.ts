@@ -8,7 +8,10 @@ import { whereabouts } from './places'
 import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
-/** The slip on top of an envelope's tickets. Its code opens the order. It omits the note, as the customer takes it home. */
+/**
+ * The slip that goes on top of the tickets in an envelope. Scanning it opens the order. The order's note is omitted,
+ * because the customer takes the slip home.
+ */
 export function headerPaper(order: Order, name: string | undefined, venue: DocumentVenue): GiftCardDocument {
   const { header, guestOf, alsoGoods } = catalogues[venue.language].pickUpsText
   const { named, methodWords, shortDate, timeOfDay } = wordingOf(venue)

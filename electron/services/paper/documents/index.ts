@@ -33,18 +33,18 @@ import { wordingOf } from './wording'
 export interface Documents extends Service<'paper', 'sheets'> {
   /** The requested tickets of an order. @throws Refusal `NOT_ITS_TICKETS`, or `ORDER_IS` if the order is not sold */
   ticketsOf(order: Order, places?: readonly Place[]): TicketLine[]
-  /** The order's tickets, each with the text of its QR code. @throws Refusal as `ticketsOf` */
+  /** The order's tickets, each with the text of its QR code. @throws Refusal any thrown by `ticketsOf` */
   codedTickets(order: Order): (TicketLine & { code: string })[]
   /** One piece of a job, or undefined if the ticket has since been returned or reissued. */
   piece(job: StoredJob, piece: number, order: Order): Promise<Printable | undefined>
   /** A reservation slip in the customer's language, with its collection code. */
   reservation(order: Order, code: string): Printable
-  /** A header slip and the tickets for each order, three to an A4 page. @throws Refusal as `ticketsOf` */
+  /** A header slip and the tickets for each order, three to an A4 page. @throws Refusal any thrown by `ticketsOf` */
   envelopesPdf(orders: readonly Order[]): Promise<Buffer>
   testPage(): Printable
   /** A ticket that is not valid for entry. */
   testTicket(now: string): TicketDocument
-  /** @throws Refusal `NOT_FOUND` for a missing invoice, and as `ticketsOf` */
+  /** @throws Refusal `NOT_FOUND` for a missing invoice, and any thrown by `ticketsOf` */
   pdf(what: {
     orderId: string
     what: DocumentKind
@@ -67,7 +67,7 @@ export function documentsOf(options: {
   handOut(order: Order, refund: OfRefund | undefined): Promise<void>
 }): Documents {
   const { connection, replica, auditLog, signing, signer, isCopy, handOut } = options
-  /** An order's documents are issued by this venue. Only tickets are headed with the event's own venue. */
+  /** This venue issues an order's documents. Only tickets show the event's own venue in their header. */
   const issuingVenueOf = (order: Order): DocumentVenue => {
     const venue = paperVenue(replica.state)
     const isReservation = order.status === 'reserved' && !order.invoice
@@ -96,7 +96,7 @@ export function documentsOf(options: {
       madeWith: auditLog.version && wordingOf(venue).text.version(auditLog.version),
     }
   }
-  /** If issuing the original cannot be recorded on disk, the customer gets a copy. */
+  /** If the till cannot record on disk that it has issued the original, the customer gets a copy. */
   const receiptToHandOut = async (order: Order, refund?: OfRefund) =>
     receiptOf(
       order,
@@ -135,7 +135,7 @@ export function documentsOf(options: {
   }
   const buyerOf = async (order: Order) =>
     (await options.orders.partiesAt(order.lines[0]?.eventId ?? '', [order.orderId]))[0]?.name
-  /** A season card shows the subscriber's name, and a receipt the donor's. */
+  /** A season card shows the subscriber's name, and a receipt shows the donor's name. */
   const withName = async (order: Order): Promise<Order> =>
     order.buyer &&
     (hasDonation(order) || leftAsDonationMinor(order) > 0 || order.lines.some(line => line.season?.card))

@@ -11,7 +11,7 @@ export interface Signatures {
   signatureOf(terminalId: string, name: string): Promise<Signature | undefined>
 }
 
-/** The signatures of all receipts of an order, for payments and refunds. */
+/** The signatures for all of an order's payment and refund receipts. */
 export async function receiptSignatures(signing: Signatures, order: Order, venue: DocumentVenue) {
   const numbers = new Set([...order.payments, ...order.refunds].flatMap(({ receipt }) => receipt ?? []))
   const blocks = [...numbers].map(async (number): Promise<DocumentLine[]> => {
@@ -26,7 +26,7 @@ export async function receiptSignatures(signing: Signatures, order: Order, venue
 export const zSignature = (signing: Signatures, { terminalId, z }: Closing, venue: DocumentVenue) =>
   linesOf(signing.signatureOf(terminalId, signedName('Z', z)), venue)
 
-/** A document is printed even if its signature is missing, and shows the reason. */
+/** If the signature is missing, the document is still printed and explains why. */
 async function linesOf(
   reading: Promise<Signature | undefined>,
   venue: DocumentVenue,

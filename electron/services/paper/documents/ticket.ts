@@ -30,7 +30,7 @@ export interface TicketDocument {
   areaName: string
   /** Printed in large letters. Without a seat, the area is printed large instead. */
   seat: { row: string; seat: string } | undefined
-  /** A place that is neither a seat in a row nor just the area. Also printed in large type. */
+  /** The label for a place that is neither a seat in a row nor just an area. Also printed in large type. */
   placeLabel: string
   /** The door to use for this place. */
   door?: string | undefined
@@ -79,7 +79,7 @@ export function locatedAt(
   return { venue: { ...venue, address: undefined }, location, awayAddress: place.addressLine }
 }
 
-/** The ticket of one line of an order. `signer` belongs to the printing terminal. */
+/** The ticket for one line of an order. `signer` belongs to the printing terminal. */
 export function ticketPaper(
   order: Pick<Order, 'orderId' | 'number' | 'currency' | 'moves' | 'guestOf'>,
   line: TicketLine,

@@ -22,7 +22,7 @@ export interface DocumentVenue {
   note?: string | undefined
   /** In training mode, the text that marks every document as not valid. */
   mark?: string | undefined
-  /** Each event's location by event id, for a reservation slip, which takes the place of the tickets. */
+  /** The location of each event, keyed by event id. Used on a reservation slip, which the customer gets instead of tickets. */
   locations?: ReadonlyMap<string, string>
 }
 

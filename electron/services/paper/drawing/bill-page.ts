@@ -8,7 +8,7 @@ export const billPage = { width: 595.28, height: 841.89 }
 const left = 56
 const width = billPage.width - 2 * left
 const right = left + width
-/** The lower limit of a page's content. */
+/** The y coordinate at which a page's content must end. */
 const bottom = 760
 const sums = { x: left + width * 0.5, width: width * 0.5 }
 const label = { size: 8, weight: 600 as const, color: ink.faint, spacing: 0.5 }

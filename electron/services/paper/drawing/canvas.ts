@@ -17,7 +17,7 @@ export interface Font {
   spacing?: number
 }
 
-/** If a font folder hangs, documents wait this long and are then drawn with the fonts found so far. */
+/** If reading a font folder hangs, documents wait this long and are then drawn with the fonts found so far. */
 const searchMs = 30_000
 
 interface Loaded {
@@ -43,7 +43,7 @@ export async function loadCanvas(words?: string): Promise<CanvasLibrary> {
 }
 
 async function load(): Promise<Loaded> {
-  // Otherwise the library opens every system font as it loads, which blocks sales.
+  // Without this setting, the library opens every system font when it loads, which blocks sales.
   process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'
   const library = await import('@napi-rs/canvas')
   await registerOwnFonts(library.GlobalFonts)
@@ -55,7 +55,7 @@ async function load(): Promise<Loaded> {
   return { library, fallback: createFallback(library, fonts), searched }
 }
 
-/** Prepares a sheet for drawing `text` from its left end. @returns the text to draw, with a box for each missing character */
+/** Prepares a sheet for drawing `text` from its left edge. @returns the text to draw, with a box for each missing character */
 export function setFont(
   sheet: PdfPageCanvas,
   text: string,
@@ -66,8 +66,8 @@ export function setFont(
   // variation settings.
   sheet.font = cssFont(weight, size, families)
   sheet.fontVariationSettings = `"wght" ${weight}`
-  // Ligatures and alternate glyphs cannot be copied from a PDF, but other scripts need them, and need their letters to
-  // join.
+  // Ligatures and alternate glyphs cannot be copied from a PDF, so simple text avoids them. Other scripts need them, and
+  // their letters must join.
   sheet.textRendering = isSimple(text) ? 'optimizeSpeed' : 'auto'
   sheet.letterSpacing = `${isSimple(text) ? spacing : 0}px`
   sheet.direction = directionOf(text)

@@ -9,7 +9,7 @@ const left = 48
 const width = billPage.width - 2 * left
 const gap = 28
 const column = (width - gap) / 2
-/** The lower limit of a page's content. */
+/** The y coordinate at which a page's content must end. */
 const bottom = 790
 const lead = 13
 const titleHeight = 22

@@ -50,7 +50,8 @@ export async function drawnRoll(width: RollWidth): Promise<DrawnRoll> {
     isDrawn: true,
     async text(text, look = {}, most = 1) {
       const { size = 1, invert } = look
-      // Text that fits the printer's own columns must not be truncated here, where capitals are wider.
+      // Capitals are wider here than in the printer's own font, but text that would fit in that font must not be
+      // truncated.
       const fitsColumns = text.length * size <= columns * most
       const style = fitsColumns ? shrunk(text, styleOf(look), across * most) : styleOf(look)
       for (const line of wrapped(text, across, most, part => measure(part, style)))

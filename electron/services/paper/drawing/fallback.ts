@@ -12,8 +12,8 @@ export type Fallback = (text: string, weight: number) => { families: string[]; s
 const mostRemembered = 20_000
 
 /**
- * The drawing library only uses the families it is given. This finds one of the system's `fonts` for each character that
- * ours lack, and opens a font only when it is needed.
+ * The drawing library uses only the font families that it is given. For each character that our fonts lack, this finds a
+ * system font in `fonts`. A font is opened only when it is needed.
  */
 export function createFallback(
   { createCanvas, GlobalFonts }: CanvasLibrary,
@@ -37,7 +37,7 @@ export function createFallback(
     return family
   }
 
-  /** The families that a character needs in addition to ours, or undefined if no font has it. */
+  /** The extra font families needed to draw a character, or undefined if no font has it. */
   const find = (letter: string, weight: number): string[] | undefined => {
     if (isSimple(letter) || (isOfOwnScript(letter) && isDrawn(letter, ownFamilies))) return []
     const font = fontsFor(letter, weight, fonts).find(font => isDrawn(letter, [familyOf(font)]))

@@ -4,7 +4,7 @@ import { open } from '../../../platform/os/file-system'
 /** Metadata from a font file. Source: the OpenType specification, tables `OS/2` and `cmap`. */
 export interface FontFile {
   path: string
-  /** From 100 to 900. Undefined for a variable font, which has many. */
+  /** From 100 to 900. Undefined for a variable font, which has many weights. */
   weight: number | undefined
   isSlanted: boolean
   /** The code points that the font may cover, as alternating first and last values of each range. */
@@ -65,7 +65,7 @@ async function tablesOf(file: FileHandle): Promise<Map<string, () => Promise<Buf
   )
 }
 
-/** A `cmap` has several subtables. Format 12 covers all of Unicode, and format 4 the first 65,536 code points. */
+/** A `cmap` has several subtables. Format 12 covers all of Unicode, and format 4 covers the first 65,536 code points. */
 function rangesOf(cmap: Buffer): Uint32Array {
   const lists = Array.from({ length: cmap.readUInt16BE(2) }, (_, n) =>
     cmap.subarray(cmap.readUInt32BE(8 + 8 * n)),

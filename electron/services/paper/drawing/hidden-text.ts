@@ -12,13 +12,16 @@ export interface HiddenText {
 /** A font's character codes are one byte long and start at 1. */
 const lettersInFont = 255
 const codeOf = (n: number) => `<${((n % lettersInFont) + 1).toString(16).padStart(2, '0')}>`
-/** In thousandths of the height. The space is narrower, or PDF readers would take it for a column gap between wide letters. */
+/**
+ * A glyph's width, in thousandths of its height. The space is narrower, so that PDF readers do not mistake it for a
+ * column gap between wide letters.
+ */
 const widthOf = (letter: string) => (letter === ' ' ? 250 : 500)
 const fontOf = (n: number) => `/Hidden${Math.floor(n / lettersInFont)}`
 
-/** Adds the fonts needed for these texts and a space to a PDF. */
+/** Adds fonts to a PDF that cover these texts and the space character. */
 export async function addHiddenText(objects: PdfObjects, texts: readonly string[]): Promise<HiddenText> {
-  // Poppler infers a font's size from the width of its first glyph, so that must not be the space.
+  // Poppler infers a font's size from the width of its first glyph, so the first glyph must not be the space.
   const letters = [...new Set(`x ${texts.join('')}`)]
   let fonts = ''
   for (let from = 0; from < letters.length; from += lettersInFont)

@@ -16,7 +16,7 @@ export interface TextStyle extends Font {
   color?: string
   /** Defaults to `start`: the side on which the text's script begins. */
   align?: 'start' | 'left' | 'right' | 'center'
-  /** Whether the sheet is rotated. PDF readers would break up a rotated line unless it is drawn as a shaped line. */
+  /** Whether the sheet is rotated. PDF readers break up a rotated line unless it is drawn through `ShapedLines`. */
   isTurned?: boolean
 }
 
@@ -91,7 +91,7 @@ export function createPen(sheet: PdfPageCanvas, shaped?: ShapedLines): Pen {
           const start = from
           while (modules[from + 1]) from++
           const width = (from - start + 1) * module
-          // Slightly too tall, so that no gap shows between rows.
+          // Make each row slightly too tall, so that no gap shows between rows.
           sheet.fillRect(x + start * module, y + row * module, width, module * 1.06)
         }
     },

@@ -10,12 +10,12 @@ interface ShapedLine {
 }
 
 /**
- * Handles PDF lines that are rotated, or whose letters join, are reordered or come from system fonts. The drawing library
- * would make them impossible to copy, and embed many megabytes of fonts. So it only draws a placeholder for each, which
- * is later replaced by the glyph outlines and hidden text.
+ * Handles lines of PDF text that are rotated, that have joined or reordered letters, or that use system fonts. The
+ * drawing library would make such lines impossible to copy, and would embed many megabytes of fonts. Instead, it draws a
+ * placeholder for each line, which is later replaced by glyph outlines and hidden text.
  */
 export interface ShapedLines {
-  /** Draws the placeholder for a line, which takes the sheet's current colour. */
+  /** Draws the placeholder for a line. The line will have the sheet's current colour. */
   add(sheet: PdfPageCanvas, line: ShapedLine, x: number, y: number): void
   writeInto(pdf: Buffer): Promise<Buffer>
 }
@@ -64,7 +64,8 @@ async function replaceMarks(objects: PdfObjects, lines: readonly ShapedLine[]): 
     const content = await unpacked(bodies.get(contentId) ?? '')
     const written = content.replace(marks, (_, number) => operators[number - 1] ?? '')
     bodies.set(contentId, await packed(`${blankAcross(page, hidden)}\n${written}`))
-    // Every page has fonts, because it shows the order number. None has images, which would also be listed in `XObject`.
+    // Every page has fonts, because it shows the order number. No page has images, which would also be listed in
+    // `XObject`.
     bodies.set(id, page.replace('/Font <<', `/XObject ${allForms}\n/Font <<${hidden.fonts}`))
   }
   return objects.toBuffer()

@@ -7,7 +7,7 @@ import { isGift } from './drawings'
 import { drawMark } from './mark'
 import type { Pen, TextStyle } from './pen'
 
-/** The layout's height and minimum width. It scales with the ticket stock. */
+/** The layout's height and minimum width. The layout is scaled to fit the ticket stock. */
 const [high, narrowest] = [144, 290]
 const margin = 10
 const codeSize = 92

@@ -162,7 +162,7 @@ function drawPlace(pen: Pen, { areaName, seat, placeLabel, door, warning, venue 
   let x = left + gap
   for (const { name, value, width, size } of [area, ...details]) {
     pen.line(name.toUpperCase(), x, y + 19, width + gap - 2, label)
-    // Long text gets smaller type. Only an area name can be long enough to be truncated as well.
+    // Long text gets smaller type. Only an area name can be so long that it must also be truncated.
     const whole = pen.measure(value, { ...large, size, spacing: 0 })
     const fits = Math.max(7, Math.min(size, (size * width * 0.98) / whole))
     pen.line(value, x, y + 55, width, { ...large, size: fits, spacing: fits > 30 ? -0.8 : 0 })

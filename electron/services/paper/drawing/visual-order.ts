@@ -1,6 +1,9 @@
 import { directionOf, runsLeftwards } from './words'
 
-/** One character per code point: `R` is right-to-left, `L` is left-to-right, `N` is a digit, and `.` may be in a number. */
+/**
+ * Classifies each code point: `R` for right-to-left, `L` for left-to-right, `N` for a digit, and `.` for a character that
+ * can occur within a number.
+ */
 function kindsOf(letters: readonly string[]): string {
   let kinds = ''
   for (const letter of letters)
@@ -12,8 +15,8 @@ function kindsOf(letters: readonly string[]): string {
 }
 
 /**
- * The code points of a line in visual order. A PDF stores them this way, and its readers reverse Hebrew and Arabic again.
- * Implements the main rules of the Unicode bidirectional algorithm.
+ * A line's code points in visual order. A PDF stores text in this order, and PDF readers reverse Hebrew and Arabic back
+ * again. Implements the main rules of the Unicode bidirectional algorithm.
  */
 export function fromLeftToRight(text: string): string[] {
   const letters = [...text]

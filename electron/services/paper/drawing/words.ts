@@ -12,7 +12,7 @@ export function plain(text: string): string {
   return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\s]+/gu, ' ').trim()
 }
 
-/** Splits a text into graphemes, between which it may be cut. A family emoji is one grapheme. */
+/** Splits a text into graphemes, the smallest units that must stay whole. A family emoji is one grapheme. */
 export function lettersOf(text: string): string[] {
   const letters = Array.from(graphemes.segment(text.slice(0, mostUnits)), ({ segment }) => segment)
   // Truncating a very long text may have split its last grapheme.
@@ -49,7 +49,7 @@ export function wrapped(text: string, width: number, most: number, measure: Meas
   return rest === '' ? lines : [...lines, fitted(rest, width, measure)]
 }
 
-/** The beginning of `text` that fits: whole words, or the part of a word that is too long for any line. */
+/** As much of `text` as fits on one line. Only a word that is too long for a whole line is split. */
 function firstLine(text: string, width: number, measure: Measure): string {
   if (text.length <= mostUnits && measure(text) <= width) return text
   const letters = lettersOf(text)

@@ -19,7 +19,7 @@ export interface PrinterStatus {
 const isFlowControl = (byte: number) => byte === 0x11 || byte === 0x13
 const isStatus = (byte: number) => (byte & 0x93) === 0x12
 const beginsAutomaticStatus = (byte: number) => (byte & 0x93) === 0x10
-/** A confirmation looks just like each of the last three bytes of an automatic status. */
+/** A confirmation byte is indistinguishable from any of the last three bytes of an automatic status message. */
 const isPlain = (byte: number) => (byte & 0x90) === 0
 const modelHeader = 0x5f
 /** These begin a block that ends with NUL, such as the notice that the printer was switched on. */
@@ -27,8 +27,8 @@ const blockHeaders = [0x35, 0x37, 0x3b, 0x3d, modelHeader]
 const longestBlock = 84
 
 /**
- * Creates a parser for the bytes of one connection, however they are split into packets. It discards unsolicited data:
- * automatic status messages, notices, and XON and XOFF, which may appear inside another message.
+ * Creates a parser for one connection's bytes, regardless of how they are split into packets. It discards unsolicited
+ * data: automatic status messages, notices, XON and XOFF. The last two can appear inside another message.
  */
 export function createAnswerReader(): (packet: Uint8Array) => PrinterResponse[] {
   let begun: number[] = []

@@ -5,7 +5,7 @@
 export const statusQuestions = { stop: Uint8Array.of(0x10, 0x04, 2), paper: Uint8Array.of(0x10, 0x04, 4) }
 export type PrinterStatusQuery = keyof typeof statusQuestions
 
-/** GS r 1. The printer confirms this mark when it has printed everything before it. */
+/** GS r 1, used as a progress mark. The printer confirms the mark when it has printed everything before it. */
 export const mark = Uint8Array.of(0x1d, 0x72, 1)
 
 /** GS I 67 requests the model name. */

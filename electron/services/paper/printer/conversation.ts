@@ -16,7 +16,7 @@ export interface PrinterTraits {
   hasLeftovers?: boolean
 }
 
-/** How long an idle printer may take to respond. */
+/** The time allowed for an idle printer to respond. */
 const answerWithinMs = 700
 
 /** One connection to a printer. Sends commands, matches responses to them, and records the findings in `known`. */
@@ -102,8 +102,8 @@ export class Conversation {
   }
 
   /**
-   * Drains confirmations left over from an earlier connection. The printer reports its model only after printing
-   * everything before that request. If it does not report one, this waits for `ms`.
+   * Drains confirmations left over from an earlier connection by requesting the printer's model. The printer responds
+   * only after printing everything sent earlier. If it does not respond, this waits for `ms`.
    */
   async passLeftovers(ms: number, signal: AbortSignal): Promise<void> {
     const before = this.#modelsTold

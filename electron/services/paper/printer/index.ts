@@ -37,7 +37,7 @@ export function createPrinter(address: DirectAddress, patience = usualPatience):
     try {
       return await work(await opening)
     } catch (error) {
-      // The printer may have been replaced by the next attempt.
+      // The printer may be replaced before the next attempt.
       if (error instanceof PrinterFailure) {
         known = {}
         asking.forget()
@@ -51,7 +51,8 @@ export function createPrinter(address: DirectAddress, patience = usualPatience):
     }
   }
 
-  // Do not send a pulse that cannot be executed now, because it would open the drawer later while unattended.
+  // Do not send a pulse that the printer cannot execute now, because it would open the drawer later, when no one is
+  // there.
   const pulse = async (talk: Conversation): Promise<DrawerOutcome> => {
     if ((await asking.recent(talk)) || (talk.known.tellsStatus && (await asking.next(talk)))) {
       await talk.send(drawerPulse.atOnce)

@@ -20,10 +20,12 @@ export interface LineListener {
 }
 
 /**
- * `off`: nothing responds at the printer's address, or the printer disconnected. `no-printer`: the device at that address
- * is not a receipt printer. `unconfirmed`: the printer received a whole job but stopped confirming it. For a system
- * printer, `gone`: it is no longer listed. `refused`: the system rejected the job. `needs-desktop`: only the desktop
- * application can reach it.
+ * `off`: nothing responds at the printer's address, or the printer disconnected.
+ * `no-printer`: the device at that address is not a receipt printer.
+ * `unconfirmed`: the printer received a whole job but stopped confirming it.
+ * `gone`: the system no longer lists the printer.
+ * `refused`: the system rejected the job.
+ * `needs-desktop`: only the desktop application can reach this system printer.
  */
 export class PrinterFailure extends Error {
   override readonly name = 'PrinterFailure'

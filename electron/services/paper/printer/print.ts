@@ -9,10 +9,10 @@ export type Delay = NonNullable<PrinterStatus['problem']> | 'slow' | 'stopped' |
 export interface PrintJob {
   /** Each function renders one piece of paper, for the printer's model if known. */
   pieces: readonly ((model: string | undefined) => Promise<Uint8Array>)[]
-  /** Whether the pieces depend on the model, which must then be requested from the printer. */
+  /** Whether the pieces depend on the printer's model. If so, the model must be requested from the printer. */
   needsModel: boolean
   signal: AbortSignal
-  /** Called before the first byte of a piece is sent. The piece must not be sent until this has recorded it. */
+  /** Called before the first byte of a piece is sent. The piece must not be sent until this callback has recorded it. */
   sending?(piece: number): Promise<void>
   /** Called with the number of pieces printed so far, as far as can be determined. */
   printed?(pieces: number): void
@@ -31,15 +31,15 @@ export const usualPatience = {
 }
 export type PrinterTimeouts = typeof usualPatience
 
-/** How many pieces may be unconfirmed at a time. Only these have an unknown outcome after a failure. */
+/** The maximum number of unconfirmed pieces at a time. After a failure, only these pieces have an unknown outcome. */
 const onTheWay = 2
 /** How long to wait for a silent device to disconnect or send an error, as a web server does after the first line. */
 const protestMs = 300
 
 /**
- * Prints the pieces of a job in order, and waits during a roll change. A piece counts as printed when the printer
- * confirms its mark. Without marks, it is enough that the printer reports no problem afterwards. If the printer never
- * responds, it is enough that it accepts the bytes.
+ * Prints a job's pieces in order, and waits during a roll change. A piece counts as printed when the printer confirms its
+ * mark. If the printer does not support marks, it only has to report no problem afterwards. If it never responds at all,
+ * it only has to accept the bytes.
  * @throws PrinterFailure; the signal's reason if it aborts
  */
 export async function printOn(

@@ -10,7 +10,7 @@ import { rollDrawerPaper, rollLine } from './drawer'
 import { createRoll, type Roll } from './roll'
 import { type RollWidth, rollWidth } from './width'
 
-/** Encodes a piece of paper in ESC/POS, up to its cut. Returns no bytes for undefined. */
+/** Encodes a piece of paper in ESC/POS, up to its cut. Returns no bytes if `printable` is undefined. */
 export async function rollBytes(printable: Printable | undefined, width: RollWidth): Promise<Uint8Array> {
   if (!printable) return new Uint8Array()
   const roll = createRoll(width)

@@ -41,7 +41,7 @@ export interface Roll {
   laidOut(line: string): void
   /** A full-width line in white on black. */
   banner(text: string): Promise<void>
-  /** Two values in large type, each under its label in one half of the paper. */
+  /** Prints two values side by side in large type, each under its label. */
   fields(left: RollField, right: RollField, size: RollStyle['size']): Promise<void>
   /** A label and a figure at opposite ends of a line. */
   pair(name: string, figure: string, style?: RollStyle): Promise<void>

@@ -7,13 +7,13 @@ export const rollWidth = {
   '80/42': { paperMm: 80, columns: 42, dots: 512, codeModule: 6 },
 }
 
-/** The paper's width. `80/42` is 80 mm in a printer with larger dots, which has only 42 columns. */
+/** The paper's width. `80/42` is 80 mm paper in a printer that has larger dots and only 42 columns. */
 export type RollWidth = keyof typeof rollWidth
 
 /** Epson printers with 180 dpi; most others have 203 dpi. */
 const with42Columns = /^TM-(T88|T70)/
 
-/** Whether the number of columns depends on the printer's model because the settings do not specify it. */
+/** Whether the number of columns must be derived from the printer's model, because the settings do not specify it. */
 export const needsModel = ({ widthMm, columns }: PrinterSettings) => widthMm === 80 && columns === undefined
 
 export function widthOf({ widthMm, columns }: PrinterSettings, model = ''): RollWidth {

@@ -20,7 +20,7 @@ export async function documentOf(papers: readonly Printable[], paper: SystemPape
   return { title, widthMm, heightMm, pdf: () => pdfOf(pages), html: () => htmlOf(pages) }
 }
 
-/** The system keeps a job's title and shows it to every user of the computer, so use a number rather than a name. */
+/** The system shows a job's title to every user of the computer, so the title has a number rather than a name. */
 function numberOf(first: Printable | undefined): string {
   if (first?.is === 'ticket' || first?.is === 'gift') return first.paper.orderNumber
   return first?.is === 'bill' || first?.is === 'drawer' ? first.paper.number : ''

@@ -13,6 +13,6 @@ export interface SystemDocument {
 /** Prints pages through the drivers of installed printers. Only the desktop host can do that. */
 export interface SystemPrinters {
   list(): Promise<PrintQueue[]>
-  /** Submits a document to the system without showing a dialog. @throws if the system rejects it; the signal's abort reason */
+  /** Submits a document without showing a dialog. @throws if the system rejects the document or the signal aborts */
   print(name: string, document: SystemDocument, signal: AbortSignal): Promise<QueuedJob>
 }

@@ -5,9 +5,9 @@ import type { PrintHooks } from '../printable'
 import { PrinterFailure } from '../printer'
 import type { Delay } from '../printer/print'
 
-/** The maximum number of pieces in one system job. Only these have an unknown outcome after a failure. */
+/** The maximum number of pieces in one system job. After a failure, only that job's pieces have an unknown outcome. */
 export const piecesInJob = 12
-/** The polling interval for a job starts at an eighth of this, and doubles. */
+/** A job's polling interval starts at an eighth of this value, and then doubles. */
 const askEveryMs = 1_000
 /** An office printer may take this long to wake up. */
 const slowMs = 20_000
@@ -20,7 +20,10 @@ export interface FollowedQueue {
   look(): Promise<Delay | undefined>
   /** Waits while the queue is paused or offline. A job submitted now would print whenever someone resumed the printer. */
   getReady(hooks: Hooks): Promise<void>
-  /** Submits a job and waits until it is printed, cancelling it on failure. @throws PrinterFailure; the signal's abort reason */
+  /**
+   * Submits a job and waits until it is printed. A failed job is cancelled.
+   * @throws PrinterFailure, or the signal's abort reason
+   */
   print(submit: () => Promise<QueuedJob>, hooks: Hooks): Promise<void>
 }
 

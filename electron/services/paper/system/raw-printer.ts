@@ -7,7 +7,7 @@ import { drawerPulse } from '../printer/commands'
 import { followQueue, piecesInJob } from './queue'
 
 const title = 'TickETCD Box Office'
-/** A pulse still queued after this time is cancelled, because it would open the drawer while unattended. */
+/** A pulse that is still queued after this time is cancelled, because it could open an unattended drawer. */
 const pulseWithinMs = 10_000
 
 /** A roll printer behind a print queue that passes ESC/POS through unchanged. Its status comes only from the queue. */

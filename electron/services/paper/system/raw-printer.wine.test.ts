@@ -28,7 +28,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
         await windows.run(['reg', 'add', queueKey, '/v', name, '/t', 'REG_DWORD', '/d', `${value}`, '/f']),
       ).toMatchObject({ status: 0 })
     let jobs = 0
-    /** The next jobs to reach the printer. Asserts that there were no others. */
+    /** Returns the next jobs that reach the printer, and asserts that there were no others. */
     const next = async (count: number) => {
       jobs += count
       const all = await cups.printed(jobs)
@@ -58,7 +58,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
     await windows.run(await windows.script(toShare, 'Roll', receipt.toString('hex')))
     expect(await next(1)).toEqual([receipt])
 
-    // While the queue is paused or offline the ticket waits, and the drawer does not open afterwards.
+    // While the queue is paused or offline, the ticket waits. The drawer does not open when the queue resumes.
     await printAt(page, queue)
     const troubles = [
       { name: 'Status', value: 0x1, problem: 'stopped', slot: 1, seat: 'A 2' },
@@ -73,7 +73,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
       expect(await seatsIn((await next(1))[0])).toEqual([seat])
     }
 
-    // A deleted queue fails the job, which can then be printed elsewhere.
+    // If the queue is deleted, the job fails and can then be printed elsewhere.
     await cups.admin('lpadmin', '-x', 'Roll')
     await windows.run(['reg', 'delete', queueKey, '/f'])
     const failed = await jobWith(page, { orderId: await till.sell(3), state: 'failed' })
@@ -82,7 +82,7 @@ describeOnWindows('the Windows package, with strict locks', windows => {
 
     for (const path of ['LPT1', 'COM3']) {
       using port = openSerialPort()
-      // A parallel port passes bytes through unchanged. For a serial port, the till has to ensure this.
+      // A parallel port passes bytes through unchanged, but the till has to configure a serial port to do so.
       if (path === 'LPT1') execFileSync('stty', ['-F', port.path, '-opost'])
       const link = join(windows.prefix, 'dosdevices', path.toLowerCase())
       await rm(link, { force: true })

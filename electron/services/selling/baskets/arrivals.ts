@@ -36,7 +36,7 @@ export function watchArrivals(options: WatchArrivalsOptions): { close(): void } 
   return { close }
 }
 
-/** Adopts a basket assigned to this terminal, with the time left on its lease. Call it in the basket's turn. */
+/** Adopts a basket assigned to this terminal, for the time left on its lease. Call this inside the basket's `inTurn`. */
 export async function adopt(
   options: {
     connection: Connection

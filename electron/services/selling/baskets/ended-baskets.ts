@@ -4,7 +4,7 @@ import type { TicketLine } from '#shared/orders/order'
 import type { BasketEndDetail, Replica } from '../../../data/replica'
 import { holdExpired } from '../places/conflicts'
 
-/** `gone`: the basket disappeared, and this terminal did not end it. */
+/** `gone` means that the basket disappeared without this terminal ending it. */
 export type EndReason = 'sold' | 'released' | 'expired' | 'gone' | 'moved'
 
 interface EndedBasket {
@@ -16,7 +16,7 @@ interface EndedBasket {
   by?: BasketEndDetail | undefined
 }
 
-/** This terminal's ended baskets, and the refusal for a request that still refers to one. */
+/** Remembers this terminal's ended baskets, and provides the refusal for a request that still refers to one. */
 export interface EndedBaskets {
   has(basketId: string): boolean
   remember(basketId: string, end: EndedBasket): void
@@ -25,7 +25,7 @@ export interface EndedBaskets {
   refusal(basketId: string): Refusal
 }
 
-/** How many are remembered, for a cashier who presses Pay after a coffee break. */
+/** How many ended baskets are remembered, in case a cashier presses Pay after a coffee break. */
 const remembered = 2_000
 
 export function createEndedBaskets(replica: Replica): EndedBaskets {
@@ -41,7 +41,7 @@ export function createEndedBaskets(replica: Replica): EndedBaskets {
     refusal(basketId) {
       const end = over.get(basketId)
       if (end?.why === 'sold' || end?.why === 'released') return new Refusal('BASKET_CHANGED', {})
-      // The audit record showing who took the basket may arrive after the response that it is gone.
+      // The audit record that shows who took the basket may arrive after the cluster has reported the basket gone.
       const by = end && (end.by ?? replica.state.basketEnds.get(end.key))
       if (by) return new Refusal('BASKET_TAKEN', by)
       const lines = end?.lines ?? []

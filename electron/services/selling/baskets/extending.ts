@@ -20,7 +20,7 @@ export interface Extending {
   extend(seller: Seller, input: { basketId: string; newBasketId: string }): Promise<OpenBasket>
 }
 
-/** The basket's number of extensions, including this one. @throws Refusal above the venue's limit */
+/** How many times the basket has been extended, counting this time. @throws Refusal if that exceeds the venue's limit */
 export function oneMore(replica: Replica, stored: { extensions?: number | undefined }): number {
   const { maxExtensions } = holdLimits(replica)
   const extensions = (stored.extensions ?? 0) + 1

@@ -15,40 +15,44 @@ const revokeTries = 2
 /** Provides the leases for baskets. */
 export interface HoldLeases {
   /**
-   * Returns a lease with its full time left. A lease is reused as long as every request on it has been answered. It is
-   * marked as in use immediately, because another window's attempt to open a basket may end with an unknown outcome
-   * before this one is answered. The caller must call `closed` when its attempt ends, whatever the outcome.
+   * Returns a lease with its full time left. A lease is reused as long as every request on it has been answered.
+   *
+   * The lease is marked as in use immediately, because another window's attempt to open a basket may end with an unknown
+   * outcome while this attempt is still waiting. The caller must call `closed` when its attempt ends, whatever the
+   * outcome.
    */
   forNewBasket(): Promise<string>
-  /** Call when a request on the lease got no response, so that no new basket uses it. */
+  /** Call this when a request on the lease gets no response, so that no new basket uses the lease. */
   distrust(leaseId: string): void
-  /** Call when the cluster reports that the lease has ended, so that no new basket uses it. */
+  /** Call this when the cluster reports that the lease has ended, so that no new basket uses the lease. */
   over(leaseId: string): void
   opened(leaseId: string): void
   /**
-   * A separate lease for a relocated basket that should last `forMs`. This terminal does not revoke it until a basket has
-   * been opened on it, since the relocation may commit late.
+   * Grants a separate lease for a relocated basket that should last `forMs`. The relocation may commit late, so this
+   * terminal does not revoke the lease until a basket has been opened on it.
    */
   forRelocation(forMs: number): Promise<string>
   /**
-   * Resets a lease to its full time.
-   * @returns how long a basket on it may now last. Undefined if a request on it got no response, because renewing such a
-   * lease would also keep a late write alive.
+   * Resets a lease to its full time. A lease with an unanswered request is not renewed, because that would also keep a
+   * late write alive.
+   * @returns how long a basket on the lease can now last, or undefined if the lease was not renewed
    * @throws ClusterFailure `lease-not-found` if the lease has ended
    */
   renew(leaseId: string): Promise<number | undefined>
-  /** How much longer a basket on the lease may last; zero or less if the lease has ended. */
+  /** How much longer a basket on the lease can last. Zero or less if the lease has ended. */
   leftMs(leaseId: string): Promise<number>
   /** Revokes a lease that no basket needs. */
   revoke(leaseId: string): void
   /**
-   * Call when a basket on the lease, or an attempt to open one, has ended. A distrusted lease without baskets is revoked,
-   * which deletes any late writes.
+   * Call this when a basket on the lease has ended, or an attempt to open one has. A distrusted lease is revoked once it
+   * has no baskets, which deletes any late writes.
    */
   closed(leaseId: string): void
   /**
-   * Resolves once no delayed request can hold a place on the lease, because every request was answered or the lease is
-   * revoked. Resolves immediately if other baskets use the lease, since revoking it would end them. A late hold is then
+   * Resolves once no delayed request can hold a place on the lease, either because every request has been answered or
+   * because the lease has been revoked.
+   *
+   * Resolves immediately if other baskets use the lease, since revoking it would end them. In that case, a late hold is
    * removed when the watch reports it.
    * @throws ClusterFailure if the lease could not be revoked
    */
@@ -57,7 +61,7 @@ export interface HoldLeases {
 
 interface HoldLeasesOptions extends Uses<'connection' | 'clock' | 'log'> {
   holdTtlMs: () => number
-  /** Called before a lease is given to a basket. @throws ClusterFailure if no basket may be opened yet */
+  /** Called before a lease is given to a basket. @throws ClusterFailure if it is too early to open baskets */
   requireSettled(): void
 }
 

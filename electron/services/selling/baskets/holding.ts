@@ -29,7 +29,7 @@ export interface HoldInput {
   orderId: string
   wanted: PlaceSelection[]
   instead?: Place[] | 'all' | undefined
-  /** Turns the tickets, given in the order of `wanted`, into package tickets. They do not have to be on sale yet. */
+  /** Converts the tickets, which are ordered like `wanted`, into package tickets. They do not have to be on sale yet. */
   asPackage?(lines: readonly TicketLine[]): TicketLine[]
 }
 
@@ -53,8 +53,8 @@ export interface Holding {
   /** @returns the updated basket, or undefined if its last place was removed */
   drop(basketId: string, places: readonly Place[]): Promise<OpenBasket | undefined>
   /**
-   * Releases all the places in the basket at that point. An ended basket counts as released.
-   * @throws Refusal if someone else has the basket now, or it is still open
+   * Releases whatever places the basket has when the call runs. A basket that has ended counts as released.
+   * @throws Refusal if someone else now has the basket, or if the basket is still open afterwards
    */
   release(basketId: string): Promise<void>
 }
@@ -113,8 +113,9 @@ export function createHolding(options: HoldingOptions): Holding {
     const [seen, ...read] = readBack(result.results)
     if (seen && (seen.modRevision !== basketRevision || basketRevision === 0)) {
       const refusal = baskets.adopt(basket, seen)
-      // An earlier attempt at this step may have changed the basket. Only our request creates this id, so if the basket
-      // exists, it was opened successfully. Report the basket as stored, even if someone has changed it since.
+      // An earlier attempt at this step may have changed the basket. Only our request can create a basket with this id,
+      // so if the basket exists, the request succeeded. Report the basket as stored, even if someone has changed it
+      // since.
       const isOpened = basketRevision === 0 && basket.modRevision > 0
       if (isOpened || basket.stored.stepId === next.stepId) return true
       throw refusal
@@ -161,8 +162,8 @@ export function createHolding(options: HoldingOptions): Holding {
     try {
       return await holdOnce(seller, input)
     } catch (error) {
-      // The lease for new baskets had already ended, for example after a long time without a quorum. Nothing was opened,
-      // and no delayed request can open it now. Retry on a new lease.
+      // The lease for new baskets had already ended, for example after a long time without a quorum. The basket was not
+      // opened, and no delayed request can open it now. Retry on a new lease.
       if (!isLeaseOver(error) || baskets.get(input.basketId)) throw error
       return holdOnce(seller, input)
     }
@@ -178,7 +179,7 @@ export function createHolding(options: HoldingOptions): Holding {
       await holdInto(basket, request)
       if (!known) baskets.add(basket)
     } catch (error) {
-      // The request to open the basket got no response. Retire the basket's id; any late write ends with the lease.
+      // The request to open the basket got no response, so retire its id. Any late write is deleted when the lease ends.
       if (!known && isUnanswered(error)) baskets.spend(basketId)
       if (isLeaseOver(error)) leases.over(basket.leaseId)
       throw error
@@ -236,10 +237,10 @@ export function createHolding(options: HoldingOptions): Holding {
   }
 }
 
-/** The step was refused, but an earlier attempt may still arrive. Rules that out before the cashier gets a response. */
+/** Ensures that no earlier attempt at a refused step can still take effect, before the cashier gets a response. */
 async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   if (basket.modRevision > 0) return baskets.makeCertain(basket)
-  // There is no basket to fence. Its id is not used again, and any late write ends with its lease.
+  // There is no basket to fence. Its id is never reused, and any late write is deleted when the lease ends.
   baskets.spend(basket.stored.basketId)
   throw new Refusal('OUTCOME_UNKNOWN', {})
 }

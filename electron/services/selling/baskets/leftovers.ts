@@ -24,7 +24,7 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
   for await (const { kvs } of connection.pages(keyspace.basket.prefix(terminalId))) {
     for (const kv of kvs) {
       const decoded = keyspace.basket.decode(kv.value)
-      // A basket that is unreadable, or was written by a newer build, expires with its lease.
+      // A basket that is unreadable or was written by a newer build is left to expire with its lease.
       if (!decoded.ok || decoded.readOnly) {
         if (kv.leaseId !== undefined) kept.add(kv.leaseId)
         continue
@@ -41,7 +41,7 @@ export async function takeLeftovers(options: TakeLeftoversOptions): Promise<void
         const adopted = baskets.get(basketId)
         if (adopted)
           await baskets.letGo(adopted, 'released').catch((error: unknown) => {
-            // Someone else has it now.
+            // Someone else has the basket now.
             if (!isRefusal(error)) throw error
           })
         else await connection.txn(freeTxn(decoded.value, kv.modRevision))

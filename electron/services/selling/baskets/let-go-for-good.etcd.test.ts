@@ -6,7 +6,7 @@ import { newSale, seats, startTerminal } from '../../../tools/testing/terminal'
 import { openSmallVenue } from '../../../tools/testing/venue'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 
-/** A terminal with slow revocations, and with a duplicate request to open a basket still in flight. */
+/** Starts a terminal whose revocations are slow, and whose duplicate request to open a basket is still in flight. */
 async function withLateOpening(basketId: string, losing: { revocations: number }) {
   const cluster = await workerCluster()
   const namespace = cluster.freshNamespace()

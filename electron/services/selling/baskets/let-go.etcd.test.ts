@@ -29,7 +29,7 @@ const tillOf = async (till: TestTerminal) => {
   throw new Error('the till told nothing')
 }
 
-/** T01, whose request to delete the basket `basketId()` always arrives just after `others`. */
+/** Starts T01 so that its request to delete the basket `basketId()` always arrives just after `others` has run. */
 const startTooLate = (basketId: () => string, others: () => Promise<unknown>) => {
   const deletes = (txn: Txn) =>
     txn.success.some(op => op.op === 'delete' && op.key === keyspace.basket.key('T01', basketId()))

@@ -36,7 +36,7 @@ const codeOf = (work: Promise<unknown>) =>
 const aside = async (till: TestTerminal, basketId: string) =>
   till.selling.baskets.putAside(till.seller, { basketId, newBasketId: newId(), customerName: 'Ms Okafor' })
 
-/** Starts the fault with the transaction itself, after its lease has been granted. Resolves when the fault has started. */
+/** Starts the fault when the transaction is sent, after its lease has been granted. Resolves once the fault is active. */
 const onceGranted = (answer: 'lost' | 'late') =>
   new Promise<void>(begun => {
     const grant = north.connection.leases.grant
@@ -85,7 +85,7 @@ describe('the response to a move', () => {
     }
     expect(await codeOf(north.selling.baskets.recall(north.seller, input))).toBe('outcome-unknown')
     await proxy.resume()
-    // A retry is the same move, and finds it already applied.
+    // The retry counts as the same move, which has already been applied.
     await expect.poll(() => codeOf(north.selling.baskets.recall(north.seller, input))).toBe('it worked')
     expect(await keysOf('basket:')).toEqual([`basket:T01:${sale.basketId}`])
     const { order } = await north.selling.commit(north.seller, { ...sale, payments: cash(40_00) })
@@ -138,7 +138,7 @@ describe('a supervisor’s release whose response was dropped', () => {
     const { basketId } = await held(south, 0, 1)
     await north.caughtUp()
     proxy.dropNextAnswer()
-    // Reading the basket gets no response either, and is retried.
+    // The request to read the basket also gets no response, and is retried.
     const freed = north.selling.baskets.free(chief, { terminalId: 'T02', basketId })
     await new Promise(resolve => setTimeout(resolve, 300))
     await proxy.resume()

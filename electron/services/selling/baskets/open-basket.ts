@@ -11,9 +11,9 @@ export interface OpenBasket {
   stored: StoredBasket
   modRevision: number
   leaseId: string
-  /** On the terminal's monotonic clock. */
+  /** Measured on the terminal's monotonic clock. */
   deadline: number
-  /** A request about the basket got no response, so it must be fenced before anything else is done with it. */
+  /** True if a request about the basket got no response. The basket must then be fenced before any other operation. */
   outcomeUnknown: boolean
 }
 
@@ -33,17 +33,20 @@ export interface OpenBaskets {
   send(basket: OpenBasket, txn: Txn): Promise<{ result: TxnResult; unanswered: boolean }>
   /** Records that the step committed at `revision` and the basket is now `stored`. */
   changed(basket: OpenBasket, stored: StoredBasket, revision: number): void
-  /** Adopts the cluster's version of the basket (undefined if it is gone). @returns the refusal that reports this */
+  /**
+   * Adopts the cluster's version of the basket, which is undefined if the basket is gone.
+   * @returns the refusal that reports the change
+   */
   adopt(basket: OpenBasket, kv: KeyValue | undefined): Refusal
   ended(basket: OpenBasket, why: EndReason): void
-  /** This terminal moved the basket to a new id. */
+  /** Records that this terminal moved the basket to a new id. */
   movedAway(basket: OpenBasket, newBasketId: string, by: BasketEndDetail): void
   /** The basket's new id, if this terminal moved it. */
   movedTo(basketId: string): string | undefined
   /**
-   * Releases all the places in the basket at that point.
-   * @throws Refusal `BASKET_TAKEN` or `HOLD_EXPIRED` if someone else has it now; `BASKET_CHANGED` if it is still open
-   * because every attempt lost a race
+   * Releases whatever places the basket has when the call runs.
+   * @throws Refusal `BASKET_TAKEN` or `HOLD_EXPIRED` if someone else now has the basket; `BASKET_CHANGED` if the basket
+   * is still open because every attempt lost a race
    */
   letGo(basket: OpenBasket, why: EndReason): Promise<void>
   /** Marks a basket id as no longer usable. */

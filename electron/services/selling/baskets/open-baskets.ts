@@ -12,7 +12,7 @@ import type { HoldLeases } from './hold-lease'
 import type { OpenBasket, OpenBaskets } from './open-basket'
 import { dropTxn, fenceTxn } from './transactions'
 
-/** How long an unanswered change to a basket keeps being resent. */
+/** How long to keep resending a basket change that gets no response. */
 const resendForMs = 4_000
 /** How many times to try releasing a basket that someone else keeps changing. */
 const letGoTries = 8
@@ -114,7 +114,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
           if (open.has(stored.basketId)) continue
           if (isElsewhere(refusal, unanswered)) throw refusal
         }
-        // A delayed request to open the basket could hold the places again. Rule that out before reporting them as
+        // A delayed request to open the basket could hold the places again. Prevent that before reporting them as
         // available.
         return leases.harmless(leaseId)
       }
@@ -174,7 +174,7 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
   function letGoAt(deadline: number, basketId: string, basket: OpenBasket) {
     baskets
       .withBasket(basketId, async current => {
-        // The basket may have been extended while this was queued.
+        // The basket may have been extended while this release was queued.
         if (current.deadline === deadline) await baskets.letGo(current, 'expired')
       })
       .catch((error: unknown) => {
@@ -187,8 +187,8 @@ export function createOpenBaskets(options: OpenBasketsOptions): OpenBaskets {
       })
   }
 
-  // A supervisor at another till, an expired lease, a cancelled event or a restore can change a basket. When the replica
-  // shows such a change, the basket is checked in its turn.
+  // A basket can be changed by a supervisor at another till, an expired lease, a cancelled event or a restore. When the
+  // replica shows such a change, a check is queued behind the basket's other operations.
   const stopWatching = replica.onChange(touched => {
     if (touched.edited.size > 0 && open.size > 0) onChange()
     // The first check is refused during a long recovery, so check again when the recovery ends.
@@ -246,8 +246,8 @@ function removeLate(
 }
 
 /**
- * Whether a vanished basket went to someone else, as far as is known, rather than being released. If our own request got
- * no response, it is assumed to have released the basket.
+ * Whether a vanished basket appears to have gone to someone else rather than been released. If our own request got no
+ * response, we assume that the request released the basket.
  */
 function isElsewhere(refusal: Refusal, unanswered: boolean): boolean {
   if (isRefusal(refusal, 'BASKET_TAKEN')) return refusal.data.how !== 'freed'

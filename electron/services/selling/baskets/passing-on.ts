@@ -57,7 +57,7 @@ export function createPassingOn(options: {
   }
 }
 
-/** Refuses a retried relocation whose basket has ended since. */
+/** Refuses a retried relocation if its basket has ended in the meantime. */
 export function orChanged(basket: OpenBasket | undefined): OpenBasket {
   if (!basket) throw new Refusal('BASKET_CHANGED', {})
   return basket

@@ -24,17 +24,17 @@ export interface Destination {
 /** Moves a basket with all its claims to a new key and a new lease, in one transaction. */
 export interface Relocations {
   /**
-   * Moves the basket here from wherever it is. Idempotent.
+   * Moves the basket to this terminal from wherever it is. Idempotent.
    * @param newBasketId an id that has never been used
-   * @returns the new basket, unless the relocation is repeated after that basket has ended.
+   * @returns the new basket, or undefined if the relocation is repeated after the new basket has ended
    */
   relocate(
     from: { terminalId: string; basketId: string },
     newBasketId: string,
-    /** Chooses the destination from the current basket. @throws Refusal if the relocation is not allowed */
+    /** Chooses the destination, given the basket's current state. @throws Refusal if the relocation is not allowed */
     decide: (stored: StoredBasket) => Destination,
   ): Promise<OpenBasket | undefined>
-  /** Runs `work` with the basket as read from the cluster, in the basket's turn if it belongs to this terminal. */
+  /** Reads the basket from the cluster and passes it to `work`. For this terminal's own baskets, this runs inside `inTurn`. */
   withFound<T>(
     from: { terminalId: string; basketId: string },
     work: (found: LocatedBasket, own: OpenBasket | undefined) => Promise<T>,

@@ -35,7 +35,10 @@ export function relocationStep(from: LocatedBasket, to: StoredBasket, leaseId: s
   }
 }
 
-/** Releases places from another's basket, which keeps its lease and is deleted when empty. On failure, reads the basket. */
+/**
+ * Releases places from someone else's basket. The basket keeps its lease, and is deleted if it becomes empty. On failure,
+ * reads the basket.
+ */
 export function freeStep(from: LocatedBasket, kept: StoredBasket, freed: readonly Place[]): BasketStep {
   const owner: Op =
     kept.lines.length > 0

@@ -15,7 +15,7 @@ export interface RepriceInput {
   operationId: string
   basketId: string
   places: readonly Place[]
-  /** The new price of each ticket or season ticket: 0 for a comp, undefined for the list price. */
+  /** The new price of each ticket or season ticket. Use 0 for a comp, or undefined for the list price. */
   priceMinor?: number | undefined
   reason: string
 }

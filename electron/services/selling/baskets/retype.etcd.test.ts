@@ -157,7 +157,7 @@ describe('a group', () => {
     expect((await venue.keys.range('claim:', 'claim;')).count).toBe(3)
   })
 
-  /** The seats that a till with no holds would get in an empty auditorium. */
+  /** The seats that a till with no holds would get in an empty hall. */
   const bestAlone = async (size: number) => {
     const namespace = venue.cluster.freshNamespace()
     await openSmallVenue(venue.cluster.connection(namespace))

@@ -6,8 +6,9 @@ import { claimKey, keyspace, type StoredBasket } from '../../../data/keyspace'
 import type { Versioned } from '../../../data/replica'
 
 /*
- * Builds a basket's transactions as plain values. Each compares the owner of every claim it touches, and writes or
- * deletes that owner, so that two changes to one basket or order can never both succeed on the same state.
+ * Builds a basket's transactions as plain values. Each transaction compares the owner of every claim it touches, and also
+ * writes or deletes that owner. As a result, two changes to one basket or order can never both succeed from the same
+ * state.
  */
 
 export const ticketTypeKey = (type: TicketType) => keyspace.ticketType.key(type.eventId, type.type)
@@ -31,7 +32,7 @@ export function dropTxn(step: {
   })
 }
 
-/** Rewrites a basket unchanged, so that no earlier request about it can still succeed. */
+/** Writes a basket back with the same value, so that no earlier request about the basket can still succeed. */
 export function fenceTxn(basket: StoredBasket, basketRevision: number, leaseId: string): Txn {
   return dropTxn({ basket, basketRevision, dropped: [], leaseId })
 }

@@ -2,8 +2,8 @@ import type { StoredBasket } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 
 /**
- * The name under which a basket waits to be recalled, either because it was parked or because its till crashed and the
- * customer will go to another counter. Undefined while it is in use.
+ * The name under which a basket waits to be recalled, or undefined while the basket is in use. A basket waits if it was
+ * parked, or if its till crashed and the customer has to go to another counter.
  */
 export function waitsAs(
   { replica, terminalId: here }: Uses<'replica' | 'terminalId'>,

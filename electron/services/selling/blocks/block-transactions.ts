@@ -16,17 +16,22 @@ import type { RequiredPlace, Versioned } from '../../../data/replica'
 import type { AdministrativeStep } from '../../../terminal/audit-log'
 
 /*
- * Builds the transactions for blocks. A block has no separate owner: creating one asserts that the claim is absent, and
- * changing or lifting one compares its `mod_revision`. etcd can check a key range for absence but not for presence, so
- * one step can block or lift any number of places, but can only change as many as it has compares for.
+ * Builds the transactions for blocks. A block has no separate owner, so creating one asserts that the claim is absent,
+ * and changing or lifting one compares its `mod_revision`.
+ *
+ * etcd can check a key range for absence but not for presence. One step can therefore block or lift any number of places,
+ * but the number it can change is limited by the number of compares.
  */
 
 export type BlockClaim = Claim & { state: 'block' }
 export type Guarded = Omit<AdministrativeStep, 'entry'>
 
-/** How many runs of slots are compared besides the sequences and areas. 2,000 claims then still fit in two nesting levels. */
+/**
+ * How many runs of slots can be compared, in addition to the sequences and areas. With this limit, 2,000 claims still fit
+ * in two nesting levels.
+ */
 const comparedRuns = 90
-/** How many areas one step may touch. */
+/** The maximum number of areas that one step can affect. */
 export const areasAtOnce = 10
 /** How many claims are compared one by one in a transaction. */
 export const comparedAtOnce = 100
@@ -34,8 +39,8 @@ export const comparedAtOnce = 100
 const areaKey = (area: Area) => keyspace.area.key(area.eventId, area.areaId)
 
 /**
- * Blocks available places. On failure, reads the areas, then the claims of the places and of their rivals, in that order.
- * @param step.seenAt the revision at which the caller saw all of them available, or 0
+ * Blocks available places. On failure, reads the areas, the places' claims and their rivals' claims, in that order.
+ * @param step.seenAt the revision at which the caller saw that all the places were available, or 0
  */
 export function blockStep(step: {
   eventId: string
@@ -60,9 +65,9 @@ export function blockStep(step: {
 }
 
 /**
- * Asserts that none of `places` has a claim. If there are too many runs for one transaction, it asserts instead that no
- * claim between an area's first and last place was written since `seenAt`, when the places were available. That is
- * stricter, and just as safe.
+ * Asserts that none of `places` has a claim. If there are too many runs for one transaction, it checks each area from its
+ * first place to its last instead: no claim in that range must have been written since `seenAt`, when the places were
+ * available. That check is stricter, and just as safe.
  */
 function nobodyHas(
   eventId: string,
@@ -105,8 +110,8 @@ type ReadBlock = Pick<KeyValue, 'key' | 'modRevision'>
 const asRead = ({ key, modRevision }: ReadBlock) => unchanged(key, modRevision)
 
 /**
- * Lifts blocks of one event that are unchanged since `seenAt`. A range compare misses deleted blocks, which is harmless
- * here. The first block is compared individually, so that only one of two concurrent steps is recorded.
+ * Lifts an event's blocks, provided that they are unchanged since `seenAt`. A range compare misses deleted blocks, which
+ * is harmless here. The first block is compared individually, so that only one of two concurrent steps is recorded.
  */
 export function unblockStep(eventId: string, blocks: readonly ReadBlock[], seenAt: number): Guarded {
   const places = blocks.map(({ key }) => placeOfClaim(key))
@@ -139,7 +144,7 @@ export function blocksIntoBasketStep(step: {
   blocks: readonly KeyValue[]
   rivals: readonly RequiredPlace[]
   ticketTypes: readonly Versioned<TicketType>[]
-  /** Every ticket type that sells the places or their rivals. They are rewritten, so that no hold can miss this step. */
+  /** Every ticket type that sells the places or their rivals. The types are written back, so that no hold misses this step. */
   sellers: readonly KeyValue[]
   leaseId: string
 }): Guarded {

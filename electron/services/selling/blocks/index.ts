@@ -58,7 +58,7 @@ export function createBlocks(options: BlocksOptions): Blocks {
   }
 }
 
-/** Changes blocks in atomic batches of a hundred. A refusal partway through reports which places have already been changed. */
+/** Changes blocks in atomic batches of 100. If a later batch is refused, the refusal lists the places already changed. */
 async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', 'change'>) {
   const { connection, auditLog } = options
   const { eventId, kind, reason, holder, stays, releaseAt } = step
@@ -103,8 +103,8 @@ async function change(options: BlocksOptions, by: Actor, step: Input<'blocks', '
 }
 
 /**
- * The places and their rivals according to this terminal's replica, and the revision at which all of them are available
- * there, or 0.
+ * Looks up the places and their rivals in this terminal's replica. Also returns the revision at which the replica shows
+ * them all as available, or 0.
  * @throws Refusal `NOT_FOUND`, `LIMIT_EXCEEDED`, `SEAT_TAKEN`
  */
 function findPlaces({ replica }: BlocksOptions, eventId: string, ranges: readonly SlotRange[]) {

@@ -13,7 +13,7 @@ import { placeOfClaim, unblockStep } from './block-transactions'
 import { entry } from './entry'
 import { putBackLent } from './put-back'
 
-/** Lifts blocks, up to 2,000 for one event per transaction. */
+/** Lifts blocks. Each transaction covers up to 2,000 blocks from one event. */
 export interface Lifting extends Service<'blocks', 'unblock'> {
   /** Lifts expired blocks that still match the replica. @returns how many were lifted */
   releaseDue(due: readonly { key: string; modRevision: number }[]): Promise<number>
@@ -25,7 +25,8 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
   const { connection, replica, terminalId, auditLog } = options
   return {
     async unblock(by, { eventId, ranges, ...step }) {
-      // Earlier releases lifted blocks in numbered batches, and the UI may retry one of their steps.
+      // Earlier versions of the app lifted blocks in numbered batches, and the UI may retry a step that one of them
+      // began.
       const operationId = `${step.operationId}.1`
       const places = slotsOf(ranges).map(place => ({ eventId, ...place }))
       await auditLog.settled()
@@ -35,7 +36,7 @@ export function createLifting(options: Uses<'connection' | 'replica' | 'terminal
         const { blocks, others } = await readBlocks(connection, places)
         if (others.length > 0) {
           if (await auditLog.wasAdministered(operationId)) return { count: places.length }
-          // A lent place may have only just been returned, and will have its block by the next attempt.
+          // A lent place may have only just been returned. If so, its block will be back by the next attempt.
           await caughtUp(options)
           if (attempt === 1 && replica.state.revision > seenAt) continue
           throw new Refusal('NOT_BLOCKED', { places: others })

@@ -13,7 +13,10 @@ export function requireAhead({ clock }: Uses<'clock'>, instant: string | null | 
   if (instant && Date.parse(instant) <= clock.now()) throw new Refusal('IN_THE_PAST', {})
 }
 
-/** A block created after its kind's release time is marked to stay, or the rule would immediately undo the manager's action. */
+/**
+ * A block created after the release time for its kind is marked to stay. Otherwise, the release rule would immediately
+ * undo the manager's action.
+ */
 export function newBlock(
   { replica: { state }, clock }: Uses<'replica' | 'clock'>,
   by: Actor,

@@ -7,9 +7,9 @@ import type { Uses } from '../../../terminal/uses'
 const placesAtOnce = 100
 
 /**
- * Restores the blocks of lent places whose claims are gone. Any terminal may do this at any time, because each place has
- * its own compares.
- * @param keys the claim keys; defaults to all that the replica shows as returning
+ * Restores the blocks on lent places whose claims are gone. Any terminal can safely do this at any time, because each
+ * place has its own compares.
+ * @param keys the claim keys; defaults to all the keys that the replica shows as returning
  */
 export async function putBackLent(
   { connection, replica }: Uses<'connection' | 'replica'>,
@@ -19,7 +19,7 @@ export async function putBackLent(
   while (steps.length > 0) await connection.txn({ compare: [], success: steps.splice(0, placesAtOnce) })
 }
 
-/** A place that a move has removed, or whose event is cancelled, is not blocked again. */
+/** A place is not blocked again if a move has removed it or its event has been cancelled. */
 function stepFor(state: ReplicaState, key: string): Op[] {
   const [place, lent] = [state.returning.get(key), state.lent.get(key)]
   if (!place || !lent) return []

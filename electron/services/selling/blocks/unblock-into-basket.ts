@@ -35,7 +35,7 @@ interface Unblocking {
   wanted: readonly WantedBlock[]
   /** Takes only blocks of this kind. */
   kind?: BlockKind
-  /** Takes only blocks of a kind that this role may sell. */
+  /** Takes only the kinds of block that this role is allowed to sell. */
   role?: Role
 }
 
@@ -43,7 +43,7 @@ export type WantedBlock = Omit<PlaceSelection & { pick: 'slot' }, 'pick'>
 
 /** How many times the step is attempted when a block or a ticket type is edited concurrently. */
 const tries = 8
-/** Compares reserved for the sequences, the basket and nesting the writes. */
+/** The number of compares reserved for the sequences, the basket and the nested writes. */
 const ownCompares = 8
 
 interface UnblockIntoBasketOptions
@@ -76,7 +76,7 @@ export function createUnblockIntoBasket(options: UnblockIntoBasketOptions): Unbl
           } catch (error) {
             if (isUnanswered(error)) {
               leases.distrust(basket.leaseId)
-              // A basket that may or may not exist is never reopened under this id. Its lease is left to expire.
+              // If it is unknown whether the basket exists, its id is never reused and its lease is left to expire.
               if (known) known.outcomeUnknown = true
               else baskets.spend(basketId)
             }

@@ -7,8 +7,9 @@ import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'
 
 /**
- * Adds a pending card payment for an exchange's extra cost. It is stored on the order before the card terminal is
- * contacted, so that a crash cannot lose a charge. The exchange or the card terminal's final response resolves it.
+ * Adds a pending card payment for an exchange's extra cost. The payment is stored on the order before the card terminal
+ * is contacted, so that a crash cannot lose a charge. It stays pending until the exchange or the card terminal's final
+ * response resolves it.
  * @throws Refusal `ORDER_IS` while another card payment on the order is pending
  */
 export function askCardPlan(step: {
@@ -47,7 +48,7 @@ export function withoutAsked(
   return isPaid ? order.payments.filter(payment => payment !== asked) : order.payments
 }
 
-/** Adds `order` to, or removes it from, the list in `sequences` of orders waiting for this till's card terminal. */
+/** `sequences` lists the orders that are waiting for this till's card terminal. Adds `order` to that list or removes it. */
 export function withAsked(sequences: Sequences, terminalId: string, order: Order): Sequences {
   const { asked = [] } = sequences
   const waits = openCard(order)?.askedAt === terminalId

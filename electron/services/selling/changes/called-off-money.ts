@@ -63,7 +63,7 @@ export interface BankPayment {
   reference: string
 }
 
-/** A refund due to a card is also recorded as a transfer, because it left the bank account without using a card terminal. */
+/** A refund that was due to a card is also recorded as a transfer, because it was paid directly from the bank account. */
 export const paidByBankPlan =
   (by: Seller, { lostIn, reference }: BankPayment): PlanStep =>
   (order, numbers) => {
@@ -94,7 +94,10 @@ export interface ShopRefund {
   reference: string
 }
 
-/** Records a shop's refund to the original payment method. @throws Refusal `ORDER_IS` unless it is due from that shop */
+/**
+ * Records that a shop has paid a refund to the original payment method.
+ * @throws Refusal `ORDER_IS` unless the refund is due from that shop
+ */
 export const paidByShopPlan =
   (by: Seller, { shop, refundId, reference }: ShopRefund): PlanStep =>
   (order, numbers) => {

@@ -56,7 +56,7 @@ export function cancelledEventPlan(
 }
 
 /**
- * Does the same for selected tickets to a postponed event, when their holders cannot attend.
+ * Like `cancelledEventPlan`, but for selected tickets to a postponed event that their holders cannot attend.
  * @throws Refusal `APPROVAL_NEEDED` for tickets that the postponement does not cover, which need an ordinary refund
  */
 export function giveUpPlan(

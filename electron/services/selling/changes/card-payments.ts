@@ -34,8 +34,8 @@ function requireOpen(order: Order, paymentId: string): Payment {
 }
 
 /**
- * The order with these payments: `paying` while a card is pending, otherwise `sold`. Cash and gift card payments are
- * captured only then. After a deposit the order is `reserved` again.
+ * Returns the order with these payments. It is `paying` while a card is pending, and otherwise `sold`, or `reserved`
+ * again after a deposit. Cash and gift card payments are captured only when no card is pending.
  */
 export function waitingOrSold(
   order: Order,
@@ -66,7 +66,7 @@ export const captured = (payment: Payment, numbers: StepNumbers): Payment => ({
   ...(payment.isDeposit && { takenIn: numbers.operationId }),
 })
 
-/** A step that is recorded as a sale if the order is now paid, as a deposit if it is reserved, otherwise as `or`. */
+/** Records the step as a sale if the order is now paid, or as a deposit if it is reserved. Otherwise, the action is `or`. */
 export function paidOr(
   or: 'payment-begun' | 'card-charged' | 'card-replaced',
   order: Order,
@@ -175,7 +175,7 @@ export function payInsteadPlan(
   }
 }
 
-/** Change not yet handed over is treated as tendered for the new cash payment, which then records all the change. */
+/** Change that has not been handed over yet counts towards the new cash payment, which then records all the change. */
 function withChangeUsed(payments: readonly Payment[], tenders: readonly CollectionTender[]) {
   const cash = tenders.findLast(tender => tender.method === 'cash')
   if (!cash) return { payments, tenders }

@@ -17,13 +17,13 @@ import { type LoadedOrder, planned } from './step-transaction'
 /** Applies steps to existing orders, each exactly once. */
 export interface OrderChanger {
   /**
-   * @throws Refusal any that `plan` throws; `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing;
-   * `EDITED_MEANWHILE` if every attempt lost a race.
+   * @throws Refusal `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing; `EDITED_MEANWHILE` if every attempt
+   * lost a race; or any refusal that `plan` throws
    */
   change(by: Approved, step: StepId, plan: PlanStep): Promise<Order>
   /**
-   * Like `change`, for a step that must first lock something else. `prepare` receives the function that carries out the
-   * step. It is not called if the step is already done.
+   * Like `change`, but for a step that must first lock something else. `prepare` receives the function that carries out
+   * the step. If the step is already done, `prepare` is not called.
    */
   changeAfter(step: StepId, prepare: (work: OrderChangeRunner) => Promise<Order>): Promise<Order>
   /** Returns the order after the step, or undefined once it is certain that the step will never be applied. */
@@ -34,7 +34,7 @@ type OrderChangeRunner = (by: Approved, plan: PlanStep) => Promise<Order>
 
 /** How long an unanswered step is resent before its outcome is reported to the page as unknown. */
 const resendForMs = 8_000
-/** Maximum attempts to plan a step when the order, the terminal's sequences or another key keeps changing. */
+/** How many times a step is planned when the order, the terminal's sequences or another key keeps changing. */
 const planTries = 12
 
 interface OrderChangerOptions extends TerminalParts {
@@ -42,9 +42,13 @@ interface OrderChangerOptions extends TerminalParts {
 }
 
 /**
- * Each transaction compares the order's revision and writes the step's id into the order, so at most one copy of a step
- * succeeds and the order shows whether one did. "Not done" is reported only when no copy is in flight, when a change to
- * the order or the terminal's sequences has made every copy stale, or after a fence, which rewrites the order unchanged.
+ * Each transaction compares the order's revision and writes the step's id into the order. At most one copy of a step can
+ * therefore succeed, and the order shows whether one did.
+ *
+ * "Not done" is reported in only three cases:
+ * - no copy is in flight;
+ * - a change to the order or to the terminal's sequences has made every copy stale;
+ * - the order has been fenced, that is, written back with the same value.
  */
 export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
   const { auditLog, journal } = options
@@ -64,14 +68,15 @@ export function createOrderChanger(options: OrderChangerOptions): OrderChanger {
         try {
           return await prepare((by, plan) => once(options, by, step, plan, before))
         } catch (error) {
-          // This attempt was refused before sending, but a copy of an earlier attempt may still arrive. Fence it first.
+          // This attempt was refused before it was sent, but an earlier attempt may still arrive, so fence the order
+          // first.
           if (!(error instanceof Refusal) || !journal.openSteps.has(step.operationId)) throw error
           const made = await fence(options, step)
           if (made) return made
           throw error
         }
       })
-      // If all its messages were answered, the journal has closed the step by now.
+      // If all the step's requests were answered, the journal has closed the step by now.
       .catch((error: unknown) =>
         Promise.reject(journal.openSteps.has(step.operationId) ? unknownAfter(error) : error),
       )
@@ -158,12 +163,12 @@ async function once(
       const sequencesMoved = (sequencesKv?.modRevision ?? 0) !== latest.modRevision
       before = { kv: orderKv, order: now }
       if (orderMoved || sequencesMoved) {
-        // Every copy so far compares an outdated revision.
+        // Every copy sent so far compares against an outdated revision.
         outcomeUnknown = false
         continue
       }
-      // Another key changed, so no copy of this plan can succeed, unless the key was absent: it may become absent
-      // again. Copies of an earlier plan may still succeed.
+      // Another key has changed, so no copy of this plan can succeed. The exception is a key that was absent, since it
+      // could be deleted again. Copies of an earlier plan may still succeed.
       if (next.others.some((other, n) => other.modRevision > 0 && isMoved(other, others[n])))
         outcomeUnknown = outcomeWasUnknown
       const refusal = next.others
@@ -173,7 +178,7 @@ async function once(
     }
     return deny(new Refusal('EDITED_MEANWHILE', { what: orderId }))
   } catch (error) {
-    // No copy that could still be applied is in flight.
+    // Nothing that is still in flight can be applied.
     if (error instanceof ClusterFailure && !isUnanswered(error) && !outcomeUnknown)
       await noteEnd(options, step, undefined)
     throw error
@@ -189,7 +194,10 @@ async function afterFullCluster(options: OrderChangerOptions, step: StepId): Pro
   throw new Refusal('STORAGE_FULL', {})
 }
 
-/** Rewrites the order unchanged, so that no copy of the step can succeed. Returns the order if the step was done. */
+/**
+ * Writes the order back with the same value, so that no copy of the step can succeed.
+ * @returns the order, if the step had already been applied
+ */
 async function fence(options: OrderChangerOptions, step: StepId): Promise<Order | undefined> {
   const { connection, clock } = options
   for (let tries = 0; tries < planTries; tries++) {
@@ -210,7 +218,7 @@ async function fence(options: OrderChangerOptions, step: StepId): Promise<Order 
   throw new Refusal('EDITED_MEANWHILE', { what: step.orderId })
 }
 
-/** A failed journal write does not change the outcome: the next start settles any step left open. */
+/** A failed journal write does not change the outcome, because any step left open is settled at the next startup. */
 async function noteEnd(
   options: OrderChangerOptions,
   { operationId, orderId }: StepId,

@@ -35,8 +35,8 @@ type ReservationChange = Pick<
 }
 
 /**
- * Removes tickets from a reservation, adds a basket's tickets, or changes the price type of some. Any deposit above the
- * new total becomes a refund due.
+ * Removes tickets from a reservation, adds a basket's tickets to it, or changes the price type of some tickets. Any
+ * deposit above the new total becomes a refund due.
  * @throws Refusal `PRICE_NOT_MET` if a group or a party becomes too small for its price; `NO_TICKET_LEFT`
  */
 export function changeReservationPlan(

@@ -14,7 +14,10 @@ interface Correction {
   correctWithinMs: number
 }
 
-/** Corrects cash recorded as card, or vice versa, on the payment and on any refund due. The amount is unchanged. */
+/**
+ * Corrects a payment that was recorded as card instead of cash, or vice versa. Any refund due is corrected too. The
+ * amount is unchanged.
+ */
 export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {
@@ -33,7 +36,7 @@ export function correctPaymentPlan(
     const due = dueFor(order, payment)
     const refunds = order.refunds.map(refund => (due.includes(refund) ? { ...refund, method } : refund))
     return {
-      // Another user may have just corrected it, in which case its rounding must be kept.
+      // Another user may have just corrected the payment, in which case its rounding must be kept.
       order: method === payment.method ? order : withPayment({ ...order, refunds }, payment, after),
       action: 'payment-corrected',
       corrects: payment,
@@ -44,7 +47,7 @@ export function correctPaymentPlan(
 }
 
 /**
- * Corrects a mistyped amount of cash received. The amount paid stays; the change is recalculated.
+ * Corrects a mistyped amount of cash received. The amount paid stays the same, and the change is recalculated.
  * @throws Refusal `PAYMENT_WRONG` if the cash is less than the amount paid
  */
 export function correctTenderedPlan(

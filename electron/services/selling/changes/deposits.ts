@@ -33,7 +33,10 @@ export function depositPlan(
   }
 }
 
-/** Turns an unpaid order's deposits into refunds due: all of them if it is released, otherwise the amount above its total. */
+/**
+ * Turns an unpaid order's deposits into refunds due. A released order gets them all back; any other order gets back the
+ * amount above its total.
+ */
 export async function withDepositsBack(
   connection: Connection,
   by: Seller,

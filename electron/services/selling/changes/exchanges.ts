@@ -21,8 +21,8 @@ import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
 import { type CollectionTender, paymentsOf, type RefundMethod, requirePaid } from './tenders'
 
 /**
- * The total number of tickets that one order may exchange. The order stores its exchange history, and must fit into
- * etcd's 1.5 MiB request limit together with its claims.
+ * The maximum number of tickets that one order can exchange in total. The order stores its exchange history, and must fit
+ * within etcd's 1.5 MiB request limit together with its claims.
  */
 const exchangedAtMost = 10_000
 

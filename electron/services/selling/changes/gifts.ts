@@ -8,8 +8,8 @@ import type { Other } from './step-plan'
 import type { CollectionTender } from './tenders'
 
 /**
- * The gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend the
- * same balance, one wins and the other retries.
+ * Builds the gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend
+ * the same balance, one wins and the other retries.
  * @param moved the code and amount of each movement in minor units, negative for spending. `isOtherCard` marks a refund
  * to a card that did not pay for the order
  * @throws Refusal `GIFT_TOO_LOW` if the card does not exist, has not been paid for, is in another currency, or has an
@@ -28,7 +28,7 @@ export async function giftMoves(
       const kv = await connection.get(key)
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
-      // A stranger may have the cancelled card, so it is only credited with amounts that it paid.
+      // A stranger may have the cancelled card, so credit it only with amounts that were paid from it.
       const isStrangers =
         balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
       const isUnusable =
@@ -41,8 +41,8 @@ export async function giftMoves(
         })
       if (byMinor < 0 && hasEnded(gift, Date.now()))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
-      // A refund must not expire with the card that it is credited to. Merely reversing a payment keeps a future expiry
-      // date.
+      // A refund must not expire with the card it is credited to. If a payment is only being reversed, a future expiry
+      // date is kept.
       const after = {
         ...gift,
         ...(byMinor > 0 &&

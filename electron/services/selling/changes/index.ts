@@ -45,7 +45,10 @@ export interface OrderChanges
   extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
   /** Refunds an order's tickets for a cancelled event. Cancelling the event counts as the approval. */
   refundEvent(by: Seller, step: StepId & { eventId: string }): Promise<Order>
-  /** Refunds tickets for a postponed event, or a double sale. Postponing counts as the approval, and a double sale needs none. */
+  /**
+   * Refunds a double sale, or tickets for a postponed event. Postponing the event counts as the approval, and a double
+   * sale needs no approval.
+   */
   giveUp(by: Seller, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
   toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
@@ -57,7 +60,7 @@ export interface OrderChanges
   collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
   /** Increments the issue number of reprinted tickets. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
-  /** A step's definite outcome: the order after it, or undefined once it can never be carried out. */
+  /** Determines a step's final outcome. Returns the updated order, or undefined if the step can never be applied. */
   settleStep(step: StepId): Promise<Order | undefined>
   /** Settles the steps that an earlier run of this terminal left open. */
   recoverSteps(): Promise<void>

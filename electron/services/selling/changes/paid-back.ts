@@ -9,9 +9,11 @@ import type { PlanStep } from './step-plan'
 import type { RefundMethod } from './tenders'
 
 /**
- * Records that refunds due have been paid: all of them, or just the card refunds of the step `only`. Passing the order's
- * own id selects the card charges for a sale that was never completed. Those are always refunded to the card. Other
- * refunds use the method `to` if given; `onlyBefore` limits `to` to money taken by the previous system.
+ * Records that refunds due have been paid. If `only` names a step, just that step's card refunds are recorded.
+ *
+ * If `only` is the order's own id, it selects the card charges for a sale that was never completed, which are always
+ * refunded to the card. Other refunds use the method `to`, if given. `onlyBefore` limits `to` to money taken by the
+ * previous system.
  */
 export function paidBackPlan(
   connection: Connection,

@@ -20,7 +20,7 @@ export function requireStatus(order: Order, ...allowed: Order['status'][]): void
     throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
 }
 
-/** The order's tickets for these places. @throws Refusal `NOT_ITS_TICKETS` if the order does not currently have one of them. */
+/** The order's tickets for these places. @throws Refusal `NOT_ITS_TICKETS` if the order has no current ticket for a place */
 export function requireKept(order: Order, places: readonly Place[]): TicketLine[] {
   const kept = keptLines(order)
   const found = places.map(place => kept.find(line => isSamePlace(line, place)))
@@ -32,8 +32,8 @@ export function requireKept(order: Order, places: readonly Place[]): TicketLine[
 }
 
 /**
- * Limits a refund to the money remaining. If an exchange has refunded a difference, that may be less than the tickets
- * cost.
+ * Limits a refund to the money left on the order. If an exchange has already refunded a difference, this can be less than
+ * the cost of the tickets.
  * @throws Refusal `REFUND_TOO_HIGH`
  */
 export function requireLeft(order: Order, askedMinor: number, worthMinor = askedMinor): void {
@@ -42,7 +42,7 @@ export function requireLeft(order: Order, askedMinor: number, worthMinor = asked
     throw new Refusal('REFUND_TOO_HIGH', { askedMinor, atMostMinor, currency: order.currency })
 }
 
-/** @throws Refusal `REFUND_TOO_HIGH` if a step would have an agency refund more than it holds for the order */
+/** @throws Refusal `REFUND_TOO_HIGH` if a step would require an agency to refund more than it holds for the order */
 export function requireAgencyHas(before: Order, after: Order): void {
   const [atMostMinor, leftMinor] = [withAgencyMinor(before), withAgencyMinor(after)]
   if (leftMinor < 0)
@@ -65,7 +65,10 @@ export const withReturned = (order: Order, back: readonly GoodsLine[], returnedI
     ? { ...order, goods: order.goods.map(line => (back.includes(line) ? { ...line, returnedIn } : line)) }
     : order
 
-/** Refunds tickets for `amountMinor`, and goods at their price. Without `to`, each part goes to its original payment method. */
+/**
+ * Refunds `amountMinor` for the tickets, and the full price for the goods. If `to` is omitted, each part goes back to its
+ * original payment method.
+ */
 export function refundPlan(
   connection: Connection,
   by: Seller,
@@ -133,7 +136,7 @@ export function voidPlan(
     return {
       order: { ...withReturned(order, keptGoods(order), operationId), status: 'void', refunds },
       action: 'void',
-      // A deposit was paid before this sale, so refunding it is more than correcting a mistake.
+      // A deposit was paid before this sale, so refunding it goes beyond correcting a mistake.
       isLate: depositedMinor(order) > 0 || agoMs(order, order.settledAt ?? order.startedAt) > voidWithinMs,
       detail: {
         amountMinor: back.reduce((sum, part) => sum + part.amountMinor, 0),
@@ -144,7 +147,7 @@ export function voidPlan(
   }
 }
 
-/** One refund per method. The first lists the tickets. A reference indicates that the card has already been refunded. */
+/** Builds one refund per method, and lists the tickets on the first. A reference means the card was already refunded. */
 export function refundsOf(
   back: readonly { to: RefundMethod; amountMinor: number }[],
   lines: readonly TicketLine[],
@@ -198,7 +201,7 @@ export function creditOf(
   return giftMoves(connection, credited, currency)
 }
 
-/** Marks a refund due as paid, by its own method or by the method `to`. */
+/** Marks a due refund as paid, either by its own method or by the method given in `to`. */
 export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: RefundMethod): Refund => ({
   ...refund,
   status: 'paid',

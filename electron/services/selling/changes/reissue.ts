@@ -11,12 +11,12 @@ import type { PlanStep } from './step-plan'
 /** The highest issue number that fits in a ticket's code. */
 const lastIssue = 255
 
-/** Every ticket that the order has or had, except those swapped away. */
+/** Every ticket that the order has ever had, except those swapped to another order. */
 const everyLine = ({ lines, exchanges = [] }: Order) => [...lines, ...exchanges.flatMap(({ from }) => from)]
 
 /**
- * An issue number above that of every ticket the order has ever printed, for any place. Given two tickets for one place,
- * the door accepts the later one.
+ * Returns an issue number higher than any that the order has printed, for any place. If there are two tickets for one
+ * place, the door accepts the later one.
  * @throws Refusal `LIMIT_EXCEEDED`
  */
 function nextIssue(order: Order): number {
@@ -34,9 +34,9 @@ export function withHigherIssue(order: Order, line: TicketLine): TicketLine {
   return { ...line, issue: nextIssue(order) }
 }
 
-/** New tickets of an order get the first issue, unless the order may already have printed one for that place. */
+/** An order's new tickets start at the first issue, unless the order may already have printed a ticket for that place. */
 export function withNewPaper(order: Order, lines: readonly TicketLine[]): TicketLine[] {
-  // A place that was swapped away is no longer among the order's lines.
+  // A place that was swapped to another order is no longer among this order's lines.
   const wasSwapped = order.steps?.some(({ action }) => isAction(action, 'swap')) ?? false
   const left = (order.moves ?? []).flatMap(({ eventId, seats }) =>
     seats.map(({ from }) => ({ ...from, eventId })),

@@ -33,7 +33,7 @@ export function collectPlan(
   const { operationId, payments, goods, isTaken, isForCollection } = step
   return async (reserved, numbers) => {
     requireStatus(reserved, 'reserved')
-    // An earlier attempt with a declined card must not determine how the tickets are delivered.
+    // An earlier attempt in which the card was declined must not determine how the tickets are delivered.
     const { isForCollection: _, ...bought } = goods
       ? await withGoods(options, reserved, goods, operationId)
       : reserved

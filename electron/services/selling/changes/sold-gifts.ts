@@ -9,8 +9,8 @@ import { isReusable, type StoredGift, storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
 /*
- * The gift cards that an order sells. Like its claims, their keys are derived from the order: a card is created with the
- * order, is worth its price while the order is paid, and is cancelled when it is removed from the order.
+ * The gift cards that an order sells. Their keys are derived from the order, as its claims are. A card is created with
+ * the order, is worth its price while the order is paid, and is cancelled when it is removed from the order.
  */
 
 type GiftLine = Pick<GoodsLine, 'code' | 'priceMinor'>

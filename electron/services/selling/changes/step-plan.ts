@@ -6,30 +6,30 @@ import type { KeyValue, Op } from '../../../cluster/etcd/model'
 import { put, remove } from '../../../cluster/etcd/txn'
 import { claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
 
-/** The result of a step on an order. The claims and the buyer's index are derived from the order; see `opsOf`. */
+/** The result of a step on an order. The claims and the buyer's index are derived from the order by `opsOf`. */
 export type StepPlan = AuditAction<StepName & OrderActionName> & {
   order: Order
-  /** Whether the period in which the step needs no approval has passed. */
+  /** Whether it is too late to perform the step without approval. */
   isLate?: boolean
-  /** A refund due is paid by a different method than the one recorded. */
+  /** Whether a due refund is being paid by a different method from the one recorded. */
   isOtherWay?: boolean
   /** No customer is at a counter, so no cashier needs to know if the step is interrupted. */
   isUnattended?: boolean
   /** The original payment, if the step corrects its method. */
   corrects?: Payment
-  /** Cash will be taken once this step's card is charged, so a shift must already be open. */
+  /** Whether cash will be taken after this step's card is charged, in which case a shift must already be open. */
   isCashNext?: boolean | undefined
   /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
 }
 
-/** A key other than the order whose revision a step compares: a basket, a gift card or another order. */
+/** A key that a step compares in addition to its order, such as a basket, a gift card or another order. */
 export interface Other {
   key: string
-  /** The revision it was read at; 0 if it did not exist. */
+  /** The revision at which the key was read, or 0 if the key did not exist. */
   modRevision: number
   ops: Op[]
-  /** The refusal if the key has changed. Undefined: read again and replan. */
+  /** Returns the refusal to throw if the key has changed, or undefined to reread it and plan the step again. */
   refused?(now: KeyValue | undefined): Refusal | undefined
 }
 
@@ -40,14 +40,14 @@ export interface StepNumbers {
   at: string
   /** The receipt number for this step's money. The first call allocates it; later calls return the same number. */
   receipt(): string
-  /** The step's entry for each order that it changes. `change` adds it to the main order itself. */
+  /** Builds the step's entry for an order that it changes. For the main order, `change` adds the entry automatically. */
   mark(action: OrderActionName): OrderStep
 }
 
 /** Plans a step from the current order. @throws Refusal if the step is not allowed */
 export type PlanStep = (order: Order, numbers: StepNumbers) => StepPlan | Promise<StepPlan>
 
-/** The writes for the claims and purchases that differ between `before` and `after`, without the order's own key. */
+/** The writes for the claims and purchases that differ between `before` and `after`. Excludes the order's own key. */
 export function opsOf(before: Order, after: Order): Op[] {
   return [
     ...difference(claimsOf(before), claimsOf(after)),

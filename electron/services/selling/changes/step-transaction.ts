@@ -33,7 +33,7 @@ import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
 
-/** An order as it was read, for the transaction to compare. */
+/** An order as it was read, so that the transaction can check that it is unchanged. */
 export interface LoadedOrder {
   kv: KeyValue
   order: Order
@@ -114,7 +114,10 @@ export async function planned(
   return { order, deal: saleSummary, others, ...made }
 }
 
-/** An imported reservation has no seller at this venue until a cashier takes payment. It still records who originally made it. */
+/**
+ * An imported reservation has no seller at this venue until a cashier takes payment. The order still records who
+ * originally made the reservation.
+ */
 const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
   action === 'sale' && order.terminalId === tillElsewhere ? { ...order, seller: by.username } : order
 
@@ -140,8 +143,8 @@ async function shiftOfStep(
 }
 
 /**
- * A card payment without a shift joins this till's shift when it is corrected to cash, but only on the day it was made.
- * Reports date money by its shift, so a later shift would book the payment and its tickets on different days.
+ * If a card payment without a shift is corrected to cash on the day it was made, it joins this till's shift. It cannot
+ * join a later shift: reports date money by its shift, so the payment and its tickets would be booked on different days.
  */
 const joinsThisTill = ({ replica: { state }, clock }: Planning, { shift, method, at }: Payment) =>
   !shift && method !== 'cash' && dayAt(state, Date.parse(at)) >= venueToday(state, clock)
@@ -180,7 +183,7 @@ function entryOf(
   { order, action, detail }: StepPlan,
   more: { operationId: string; approvedBy?: string; alone?: string },
 ): AuditLogEntry {
-  // The detail still matches its action, but the compiler loses that through a spread.
+  // The detail still matches its action, but the compiler cannot track that through a spread.
   const done = { action, detail: { number: order.number, ...detail, ...more } } as AuditAction
   return { actor: by.username, subject: orderKey(order.orderId), ...done }
 }

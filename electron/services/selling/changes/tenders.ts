@@ -6,7 +6,7 @@ import type { collectTender, refundMethod } from '#shared/selling/tender'
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type CollectionTender = z.infer<typeof collectTender>
 
-/** How a refund is paid. A gift card is credited. */
+/** How a refund is paid. A refund to a gift card is added to its balance. */
 export type RefundMethod = z.infer<typeof refundMethod>
 
 /**
@@ -20,7 +20,7 @@ export function requirePaid(tenders: readonly CollectionTender[], dueMinor: numb
 
 /**
  * Converts tenders to the payments stored in an order.
- * @param prefix precedes the number in each payment's id: the order's id or the step's
+ * @param prefix the id of the order or step, used as the start of each payment's id
  * @param money `pending` until every device has reported its final result. A pending payment has no receipt yet, and a
  * pending card records which terminal is charging it
  */

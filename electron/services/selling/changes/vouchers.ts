@@ -8,7 +8,7 @@ import { keyspace } from '../../../data/keyspace'
 import { storedCode } from '../../codes'
 import type { Other } from './step-plan'
 
-/** The vouchers' discounts, and the writes that count their uses in the same transaction. */
+/** The discounts from the vouchers, and the writes that count each voucher's use in the same transaction. */
 export interface Discounted {
   discounts: Order['discounts']
   others: Other[]
@@ -57,7 +57,7 @@ export async function vouchersFreed(connection: Connection, before: Order, after
     freed.map(async code => {
       const key = keyspace.voucher.key(code)
       const kv = await connection.get(key)
-      // A deleted voucher has no uses to restore. Compare that it is still absent.
+      // A deleted voucher has no uses to restore. Just check that it is still absent.
       if (!kv) return { key, modRevision: 0, ops: [] }
       return counted(kv, keyspace.voucher.edit(kv), -1)
     }),
@@ -73,7 +73,7 @@ function counted(kv: KeyValue, voucher: Voucher, by: 1 | -1): Other {
   }
 }
 
-/** The vouchers that an order uses as long as it keeps a ticket. */
+/** The codes of the vouchers that an order uses. An order with no tickets left uses none. */
 function codesOf(order: Order): string[] {
   return keptLines(order).length > 0 ? order.discounts.flatMap(({ code }) => code ?? []) : []
 }

@@ -6,8 +6,8 @@ import { creditOf, moneyBack } from './refunds'
 import type { Other, StepNumbers } from './step-plan'
 
 /**
- * Refunds to the original payment methods; the customer need not be at a counter. Gift cards are credited immediately,
- * and the rest is recorded as a refund due.
+ * Refunds money to the original payment methods, so the customer does not need to be at a counter. Gift cards are
+ * credited immediately, and the rest is recorded as a refund due.
  * @param lines the tickets being refunded, if the order keeps others
  */
 export async function dueBack(

@@ -18,7 +18,7 @@ import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** The fate of the next transaction: it is either lost or applied, and in both cases no response arrives. */
+/** What happens to the next transaction. It is either lost or applied, and no response arrives in either case. */
 let nextIs: 'lost' | 'unanswered' | undefined
 let lastSent: Txn
 let hasHappened: () => void
@@ -210,7 +210,10 @@ it('does not report a step that moves no money', async () => {
   expect(await told(await startAgain())).toMatchObject({ recovered: [], cutShort: [] })
 })
 
-/** Simulates a power cut during a sale whose id was written ahead: that line is on disk, but nothing after it. */
+/**
+ * Simulates a power cut during a sale whose id was written ahead. The journal line with the id is on disk, but no later
+ * lines are.
+ */
 async function losePower(is: 'lost' | 'unanswered') {
   const sale = { orderId: newId(), wanted: seats(0), expectedMinor: 40_00, payments: cash(40_00) }
   till.selling.prepare(sale)

@@ -19,38 +19,40 @@ import { movesCash } from './sale-summaries'
 export const journalName = 'journal.ndjson'
 
 /**
- * The terminal's local record of its sales, kept in addition to the cluster's, as JSON lines. A sale's id is on disk
- * before its first message is sent, so that a sale interrupted by a crash is settled at the next start. An acknowledged
- * order is written before it is printed and flushed shortly afterwards, so that sales lost in a cluster restore can be
- * found.
+ * The terminal's own record of its sales, stored locally as JSON lines.
+ *
+ * A sale's id reaches the disk before its first request is sent, so that a sale interrupted by a crash can be settled at
+ * the next startup. An acknowledged order is written before printing and flushed shortly afterwards, so that sales lost
+ * in a cluster restore can be found.
  */
 export interface Journal {
   /** Unfinished sales by `orderId`, which a restart has to settle. */
   readonly open: ReadonlyMap<string, Begun>
   /** Unfinished steps on orders, by `operationId`. */
   readonly openSteps: ReadonlyMap<string, BegunStep>
-  /** Interrupted sales and steps that a later run settled, by the same ids. Kept until a cashier has read the outcome. */
+  /** Interrupted sales and steps that a later run settled, keyed by id. Kept until a cashier has read the outcome. */
   readonly untold: ReadonlyMap<string, UnreportedOperation>
-  /** Steps that moved cash, by `operationId`. Kept until a window has received the result or the next customer is served. */
+  /** Steps that moved cash, keyed by `operationId`. Kept until a window receives the result or the next customer is served. */
   readonly unseen: ReadonlyMap<string, UnreportedOperation>
-  /** Every id that was ever in `untold`. Every window has shown its outcome, or is showing it. */
+  /** Every id that has ever been in `untold`. All windows have shown the outcome for these ids, or are showing it now. */
   readonly cutShort: ReadonlySet<string>
   /** The most recent orders made at this terminal, by id. */
   readonly sold: ReadonlyMap<string, Order>
   /** A terminal's last numbers, according to this journal. */
   lastNumbersOf(terminalId: string): LastSequenceNumbers
-  /** The end of the terminal's audit trail, from the last sale or step that recorded it. */
+  /** The last position in the terminal's audit trail that a sale or step recorded. */
   readonly lastMark: TrailMark | undefined
-  /** Ids written ahead that have no `begin` line. A power cut may have lost that line, so the sale may exist. */
+  /** Ids that were written ahead but have no `begin` line. The line may have been lost in a power cut, so the sale may exist. */
   readonly ahead: ReadonlySet<string>
   /** Writes the id of a window's next sale to disk while the customer is still choosing, so that `begin` need not wait. */
   writeAhead(orderId: string): void
-  /** Clears the ids that an earlier run wrote ahead. Those in `made` have an order, and become open sales. */
+  /** Clears the ids that an earlier run wrote ahead. The ids in `made` do have an order, so they become open sales. */
   settleAhead(made: readonly Begun[]): void
   /** Resolves when the sale's id is safely on disk. */
   begin(sale: Begun): Promise<void>
   /**
-   * Written immediately, and flushed to disk while the customer takes their change.
+   * Records how the sale ended. The line is written immediately, and flushed to disk while the customer takes their
+   * change.
    * @param mark the position of the terminal's audit trail after this sale, if known
    */
   ended(orderId: string, how: Order | NotSold, mark?: TrailMark): Promise<void>
@@ -64,7 +66,7 @@ export interface Journal {
   close(): Promise<void>
 }
 
-/** Opens or creates the journal at `path`. A line left incomplete by a crash is truncated, since its message was never sent. */
+/** Opens or creates the journal at `path`. A line cut short by a crash is discarded, since its request was never sent. */
 export async function openJournal(path: string, log: Log): Promise<Journal> {
   const memory = createJournalMemory()
   await cutTornLine(path, log)
@@ -85,7 +87,7 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   /** An order with a pending card needs no notice, because the cashier is prompted about it anyway. */
   const untoldOf = (id: string, order?: Order) =>
     leftOpen.delete(id) && !(order && openCard(order)) ? { untold: true } : {}
-  /** For each id that this run wrote ahead: whether it has reached the disk. */
+  /** Maps each id that this run wrote ahead to whether it has reached the disk. */
   const flushes = new Map<string, Promise<boolean>>()
   return {
     ...memory,
@@ -156,13 +158,13 @@ export async function openJournal(path: string, log: Log): Promise<Journal> {
   }
 }
 
-/** An acknowledged sale (or a step, if it has an `operationId`), with the order as it was at the time. */
+/** An acknowledged sale or step, with the order as it was at the time. Only a step has an `operationId`. */
 export interface CompletedOperation {
   order: Order
   operationId?: string
 }
 
-/** Yields every completed sale and step in the journal at `path`, from the beginning. The file may be written concurrently. */
+/** Yields every completed sale and step in the journal at `path`, oldest first. Concurrent writes to the file are safe. */
 export async function* doneIn(path: string): AsyncGenerator<CompletedOperation> {
   for await (const line of linesOf<SaleJournalLine>(path)) {
     if (line.t === 'sold') yield { order: line.order }

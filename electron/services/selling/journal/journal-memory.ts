@@ -4,8 +4,8 @@ import type { SaleSummary } from '#shared/selling/sale-summary'
 import type { LastSequenceNumbers, TrailMark } from '../../../terminal/audit-log'
 
 /**
- * `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome.
- * `unseen` marks a step that moves cash: its window confirms with a `told` line that the answer has arrived.
+ * `untold` marks the end of a sale or step from an earlier run, whose windows closed before showing the outcome. `unseen`
+ * marks a step that moves cash. A `told` line follows once the step's window has received the response.
  */
 export type SaleJournalLine =
   | { t: 'ahead'; orderId: string }
@@ -26,7 +26,7 @@ export type SaleJournalLine =
   | { t: 'told'; ids: readonly string[] }
   | Summary
 
-/** The state from all earlier lines, except for the latest sales. It contains no orders, and therefore no customer names. */
+/** Summarises all earlier lines, apart from the latest sales. It contains no orders, and therefore no customer names. */
 interface Summary {
   t: 'summary'
   ahead: string[]
@@ -38,7 +38,7 @@ interface Summary {
   mark: TrailMark | undefined
 }
 
-/** How a failed sale ended: with a tombstone, or refused with every message answered. */
+/** How a failed sale ended. Either a tombstone was written, or the sale was refused and every request was answered. */
 export type NotSold = 'tombstone' | 'refused'
 
 /** A sale that has begun. `deal` is absent in lines from release 0.1.0, and for steps that move no money. */
@@ -59,7 +59,7 @@ export type UnreportedOperation = (Begun | BegunStep) & { isDone: boolean }
 /** How many recent sales are kept in memory, in case a page retries one. */
 export const rememberedSales = 1_000
 
-/** Each window has one id written ahead. Beyond this limit (more windows, or unused ids), the oldest id is dropped. */
+/** Each window has one id written ahead. If extra windows or unused ids exceed this limit, the oldest id is dropped. */
 const mostAhead = 8
 
 /** The state built by applying a journal's lines in order. */
@@ -173,7 +173,7 @@ export function createJournalMemory() {
           const begun = line.unseen && openSteps.get(line.operationId)
           if (begun) unseen.set(line.operationId, { ...begun, isDone: true })
           end(openSteps, line.operationId, line)
-          // Keep the order current: a late retry from another window must still find the sale.
+          // Keep the stored order up to date, because a late retry from another window must still find the sale.
           if (sold.has(line.order.orderId)) sold.set(line.order.orderId, line.order)
           break
         }

@@ -81,7 +81,7 @@ it('blocks the places of sales that the cluster has lost, at a terminal that kee
     code: 'SEAT_TAKEN',
     data: { taken: [{ reason: 'kept for T01-000002, a sale that is missing' }] },
   })
-  // The till that is off may have lost sales too, so the others wait for it.
+  // The till that is switched off may have lost sales too, so the others wait for it.
   expect(await comparedWith('T02')).toBe('')
   await keeping.close()
 })
@@ -175,7 +175,7 @@ it('makes the same number of cluster requests at startup, however long the journ
   const journalPath = join(till.dataDir, journalName)
   const keeping = begun(keepLostSales({ ...again, terminalId: 'T01', clock, journalPath, seen, log }))
   await expect.poll(() => reads).toBe(atStart + 2)
-  // Allow enough time for it to start checking the journal's orders.
+  // Allow enough time for the terminal to start checking the journal's orders.
   for (let n = 0; n < 3; n++) await again.caughtUp()
   expect(reads).toBe(atStart + 2)
   await keeping.close()

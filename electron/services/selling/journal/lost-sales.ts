@@ -9,8 +9,8 @@ import { freeingTxn, keepingTxn, keptFor } from '../lost-places'
 import { lostStep, missingSales } from './missing-sales'
 
 /**
- * Terminals of release 0.1.0 list lost sales without blocking their places, and do not free the places after a
- * decision. Any newer terminal that sees such a record finishes the job; the first one wins.
+ * Terminals on release 0.1.0 list lost sales without blocking their places, and do not free the places when a lost sale
+ * is resolved. The first newer terminal to see such a record finishes the job.
  */
 async function finishForOlder(connection: Connection, replica: Replica): Promise<void> {
   for (const [key, shown] of replica.state.lostSales) {
@@ -33,10 +33,12 @@ interface KeepLostSalesOptions extends TerminalParts {
 }
 
 /**
- * A cluster can lose confirmed writes, through a restore or data loss on its nodes. This terminal detects that from its
- * sequences or from a new cluster id. It then looks up every completed sale and step in its journal, records the missing
- * ones in the cluster, and blocks their places until a user resolves them. Finally it notes the comparison in its
- * permanent record; until then, the other terminals treat its comparison as pending.
+ * A cluster can lose confirmed writes through a restore, or through data loss on its nodes. This terminal detects the
+ * loss from its sequences or from a new cluster id.
+ *
+ * It then looks up every completed sale and step from its journal. It records the missing ones in the cluster, and blocks
+ * their places until a user resolves them. Finally, it marks the comparison as done in its permanent record. Until then,
+ * the other terminals treat the comparison as pending.
  */
 export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const { connection, replica, terminalId, auditLog, journalPath, seen, log } = options
@@ -45,7 +47,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   /** A cluster that has no trace of this terminal's sales, and so may belong to another venue. */
   let stranger: string | undefined
 
-  /** The cluster id that this terminal last compared its journal with; undefined while the terminal has no record. */
+  /** The id of the cluster that this terminal last compared its journal with. Undefined while the terminal has no record. */
   const compared = () => {
     const own = replica.state.terminals.get(terminalId)
     return own && (own.comparedWith ?? '')
@@ -97,7 +99,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
     const now = compared()
     const isAsked = now !== last && now !== replica.epoch
     last = now
-    // The record of a restore, which proves that the cluster is ours, arrives just after the cluster is back.
+    // The restore record proves that the cluster is ours, but it only arrives just after the cluster comes back.
     const isDue = anew || isAsked || (stranger !== undefined && wasRestored())
     if (isDue) stranger = undefined
     if (isDue || lostSales) comparing.soon()
@@ -105,7 +107,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   const comparing = backgroundJob(options, {
     name: 'lost-sales',
     does: 'compare the journal with the cluster',
-    // A running watch can miss a rollback of the cluster. The sequences reveal it, so read them regularly.
+    // A running watch can miss a cluster rollback. The sequences reveal a rollback, so read them regularly.
     everyMs: 60_000,
     againMs: 5_000,
     atOnce: true,
@@ -122,7 +124,7 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
   return comparing
 }
 
-/** Records a lost sale or step and blocks its places. A terminal that changed the order later may have a newer state. */
+/** Records a lost sale or step and blocks its places. Another terminal may have a newer version of the order. */
 export async function listLost(
   { connection, replica }: Uses<'connection' | 'replica'>,
   lost: StoredLostSale,

@@ -28,9 +28,9 @@ export async function missingSales(options: {
 }): Promise<StoredLostSale[] | undefined> {
   const { connection, path, terminalId, hasEvent, signal } = options
   let knowsUs = false
-  /** The missing orders, each in its latest journalled state, so that returned tickets do not claim a place. */
+  /** The missing orders. Each is in its latest state from the journal, so that returned tickets do not claim a place. */
   const orders = new Map<string, Order>()
-  /** The missing steps of orders that exist. Only the last step carries the order's state. */
+  /** Steps that are missing from existing orders. Only an order's last step carries its state. */
   const steps = new Map<string, StoredLostSale[]>()
   const look = async (all: readonly CompletedOperation[]) => {
     const kvs = await Promise.all(all.map(({ order }) => connection.get(keyspace.order.key(order.orderId))))
@@ -39,7 +39,7 @@ export async function missingSales(options: {
       const known = kv && keyspace.order.read(kv)
       if (!known || known.status === 'abandoned') {
         orders.set(order.orderId, order)
-        // A backup from before this terminal's first sale has none of its orders.
+        // A backup taken before this terminal's first sale contains none of the terminal's orders.
         knowsUs ||= order.lines.some(({ eventId }) => hasEvent(eventId))
         continue
       }

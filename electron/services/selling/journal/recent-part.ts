@@ -16,7 +16,7 @@ function isWhole(bytes: Buffer): boolean {
   }
 }
 
-/** The byte offset at which to start reading the journal: that of the last summary preceding all remembered sales, or 0. */
+/** Returns the byte offset of the last summary before the remembered sales, or 0. The journal is read from there. */
 export async function startOfRecentPart(path: string): Promise<number> {
   let sales = 0
   for await (const { bytes, start } of linesBackwards(path)) {

@@ -8,8 +8,8 @@ import type { Journal } from '.'
 import type { Begun } from './journal-memory'
 
 /**
- * Settles one order from an earlier run. If this build cannot read the order, because a newer build wrote it or it is
- * damaged, it stays open until the next start. The till carries on selling, and the admin screens list the key.
+ * Settles one order from an earlier run. If the order is damaged or was written by a newer build, it cannot be read and
+ * stays open until the next startup. The till carries on selling, and the admin screens list the key.
  */
 export async function unlessIllegible(log: Log, orderId: string, settle: () => Promise<void>): Promise<void> {
   try {
@@ -24,9 +24,9 @@ export async function unlessIllegible(log: Log, orderId: string, settle: () => P
 }
 
 /**
- * Finds sales made under written-ahead ids whose journal lines were lost in a power cut. The terminal's sequences are
- * fenced first, so a late message cannot create an order that is found to be absent. No tombstone is needed, and a window
- * can still use such an id.
+ * Finds sales whose ids were written ahead but whose other journal lines were lost in a power cut. The terminal's
+ * sequences are fenced first, so a late request cannot create an order after the lookup has found it absent. No tombstone
+ * is needed, so a window can still use such an id.
  */
 export async function findSalesAhead(
   journal: Journal,

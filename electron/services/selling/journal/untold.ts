@@ -2,7 +2,7 @@ import type { Till } from '#shared/selling/contract'
 import { receiptOf } from '../sales'
 import type { Journal } from './index'
 
-/** The notices about this till's earlier run: completed sales, and all other interrupted sales and steps. */
+/** The notices about this till's previous run. Completed sales are listed separately from other interrupted operations. */
 export function untoldIn({ untold, sold }: Journal): Pick<Till, 'recovered' | 'cutShort'> {
   const told: Pick<Till, 'recovered' | 'cutShort'> = { recovered: [], cutShort: [] }
   for (const [id, { orderId, at, deal: saleSummary, isDone }] of untold) {

@@ -20,9 +20,11 @@ export interface OneOf {
 }
 
 /**
- * Takes the first available of `alternatives`, each nested in the else branch of the previous one. The outer transaction
- * checks the shared conditions: `compare`, and the places common to all alternatives. It includes as many alternatives as
- * fit in one transaction. On failure it reads back the keys `reads`, then the claims of `asked`.
+ * Takes the first available set in `alternatives`. Each alternative is nested in the else branch of the previous one, and
+ * as many are included as fit in one transaction.
+ *
+ * The outer transaction checks the shared conditions: `compare`, and the places common to all alternatives. On failure,
+ * it reads back the keys in `reads`, then the claims of `asked`.
  * @throws Refusal `LIMIT_EXCEEDED` if the first alternative has too many places and rivals to compare
  */
 export function oneOf(
@@ -31,7 +33,7 @@ export function oneOf(
     reads: readonly string[]
     /** Places that need not be available, because the caller owns them. `compare` must cover their owner. */
     mine?: readonly Place[]
-    /** The writes if set `index` is taken. Every set needs the same number of them, apart from those for `mine`. */
+    /** The writes to make if the set at `index` is taken. All sets must have equally many, not counting the writes for `mine`. */
     write(lines: readonly TicketLine[], index: number): readonly Op[]
   },
 ): OneOf {
@@ -98,7 +100,7 @@ function branchTaken({ succeeded, results }: TxnResult): number | undefined {
 /**
  * How many alternatives fit in one transaction. Each nests one level deeper, and each level's longest list counts towards
  * the limit. The last level also reads back every requested place.
- * @param size.places for each alternative, the number of its places (one or more) that are not common to all
+ * @param size.places how many places each alternative has besides the shared ones (at least one)
  */
 function offerable(size: { compares: number; reads: number; writes: number; places: number[] }): number {
   let used = Math.max(size.compares, size.reads)
@@ -119,9 +121,11 @@ export interface HoldOneOf extends Pick<OneOf, 'txn' | 'asked'> {
 }
 
 /**
- * Adds the first available of `alternatives` to a basket, opening the basket when `basketRevision` is 0. The places in
- * `instead` need not be available, since the basket holds them; any that are not taken again are freed in the same step.
- * On failure it reads back the basket, the ticket types and the claims of `asked`, in that order.
+ * Adds the first available set in `alternatives` to a basket, opening the basket if `basketRevision` is 0.
+ *
+ * The places in `instead` do not have to be available, since the basket already holds them. Any that are not in the
+ * chosen set are freed in the same step. On failure, reads back the basket, the ticket types and the claims of `asked`,
+ * in that order.
  */
 export function holdOneOf(
   step: Pick<PlaceChoice, 'alternatives' | 'needs' | 'ticketTypes'> & {
@@ -169,7 +173,7 @@ export function holdOneOf(
 const without = (lines: readonly TicketLine[], others: readonly Place[]) =>
   lines.filter(line => !others.some(other => isSamePlace(other, line)))
 
-/** Orders a basket's tickets: retyped tickets keep their position, and new tickets go last. */
+/** Sorts a basket's tickets, so that those whose type changed keep their position and new ones go last. */
 function arranged(
   before: readonly TicketLine[],
   instead: readonly TicketLine[],

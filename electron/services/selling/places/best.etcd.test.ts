@@ -223,7 +223,7 @@ describe('requesting best available', () => {
 })
 
 describe('best available seats that are taken just as they are requested', () => {
-  /** A till whose seats are taken just before the cluster receives its first transaction that writes a key of kind `of`. */
+  /** Starts a till that loses its seats to someone else just before its first write to a key of kind `of` reaches the cluster. */
   const startBehind = async (of: string) => {
     const seen = { asked: 0, stolen: [] as number[] }
     const behind = (): Connection => {

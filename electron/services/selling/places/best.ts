@@ -26,15 +26,16 @@ import {
 const widestSpread = 64
 /** How many alternative groups one request offers. Each makes the request larger. */
 const offered = 5
-/** How many it offers when few seats are left and all tills are competing for them. */
+/** How many groups a request offers when few seats are left and all tills are competing for them. */
 const offeredAtLast = 16
 
 /**
- * The groups of seats for a request, in the order to try them. Tills that all chose the very best would collide, so the
- * first group is drawn from the `few` best. The others are fallbacks in case another till wins the race.
+ * The groups of seats for a request, in the order in which to try them. Tills would collide if they all chose the very
+ * best group, so the first is drawn at random from the top `few`. The others are fallbacks in case another till wins the
+ * race.
  * @param taken places to exclude, in addition to those taken in the replica
- * @param own places that may be offered although they are taken, because the caller holds them
- * @param party specific places in the same request; adjacent seats are preferred
+ * @param own places that can be offered although they are taken, because the caller holds them
+ * @param party specific places in the same request; seats next to them are preferred
  * @throws Refusal `NOT_FOUND` if no numbered seats are sold, `SOLD_OUT` with the number and location of the remaining
  * seats
  */
@@ -69,8 +70,9 @@ export function bestPlaces(
 }
 
 /**
- * Draws the first group at random from the `few` best, considering only those close in quality to the very best. Each
- * further group is drawn from a pool twice as large. Tills that followed the same list would collide at every step.
+ * Draws the first group at random from the top `few`, considering only groups that are nearly as good as the best. Each
+ * further group is drawn from a pool twice as large, because tills that followed the same list would collide at every
+ * step.
  */
 function inTurn(
   ranked: readonly BestGroup[],
@@ -90,7 +92,7 @@ function inTurn(
   return chosen
 }
 
-/** A list with one random group; empty if `groups` is empty. */
+/** Returns a list containing one random group, or an empty list if `groups` is empty. */
 function drawn(groups: readonly BestGroup[], random: () => number): BestGroup[] {
   const at = Math.floor(random() * groups.length)
   return groups.slice(at, at + 1)
@@ -156,7 +158,7 @@ export interface Spread {
   met(others: boolean): void
 }
 
-/** Without contention, a till offers the very best seats. After a collision it doubles its spread, then narrows it gradually. */
+/** Without contention, a till offers the very best seats. Its spread doubles after a collision, then narrows gradually. */
 export function createSpread(): Spread {
   let few = 1
   return {

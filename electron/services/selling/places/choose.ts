@@ -36,11 +36,11 @@ export interface PlaceChoice {
   lines: TicketLine[]
   ticketTypes: Versioned<TicketType>[]
   currency: string
-  /** Some places were drawn at random, so others can be tried after a conflict. */
+  /** Whether some places were drawn at random, in which case others can be tried after a conflict. */
   random: boolean
-  /** The lines followed by their fallbacks: alternative sets of places at the same prices. */
+  /** `lines`, followed by its fallbacks, which are other sets of places at the same prices. */
   alternatives: readonly (readonly TicketLine[])[]
-  /** The places that must have no claim for a line to be taken: its own, and its rivals. */
+  /** The places that must be unclaimed before a line can be taken, namely the line's own place and its rivals. */
   needs(line: TicketLine): readonly RequiredPlace[]
 }
 
@@ -188,8 +188,8 @@ function oneSlot(
 }
 
 /**
- * Picks the caller's own places first, then available numbers at random. If all tills took the lowest, they would collide
- * on every sale (five times slower with 8 tills, fifteen times with 32).
+ * Picks the caller's own places first, then available numbers at random. If all tills took the lowest number, they would
+ * collide on every sale, which is 5 times slower with 8 tills and 15 times slower with 32.
  */
 function anySlots(
   state: ReplicaState,

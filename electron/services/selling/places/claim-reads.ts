@@ -36,8 +36,8 @@ export function blockIn(kv: KeyValue): BlockClaim | undefined {
 }
 
 /**
- * Whether a claim is a block that may be lifted directly. A withdrawn number is freed only by a resize, and a lost sale's
- * places only by resolving that sale.
+ * Whether a claim is a block that can be lifted directly. A withdrawn number is freed only by a resize, and a lost sale's
+ * places are freed only by resolving that sale.
  */
 export function isLiftable(kv: KeyValue): boolean {
   const block = blockIn(kv)

@@ -12,7 +12,7 @@ export function readBack(results: readonly OpResult[]): (KeyValue | undefined)[]
   return flattened(results).map(result => (result.op === 'get' ? result.kvs[0] : undefined))
 }
 
-/** Which of `lines` are taken, according to the claims that the failed transaction read back in the same order. */
+/** Finds which of `lines` are taken. The failed transaction must have read back their claims in the same order. */
 export function takenPlaces(
   lines: readonly RequiredPlace[],
   claims: readonly (KeyValue | undefined)[],
@@ -68,10 +68,10 @@ export function holdExpired(
 }
 
 /**
- * Refuses places that were taken from a block, and their rivals. Such a place is unavailable even after its claim is
- * gone. It is safe to check this against the replica, because taking a place from a block rewrites the ticket types that
- * the caller compares.
- * @param own places that the caller already holds
+ * Refuses places that were taken from a block, and their rivals. Such a place stays unavailable even after its claim is
+ * gone. Checking the replica is safe, because taking a place from a block also writes the ticket types, which the caller
+ * compares.
+ * @param ownPlaces places that the caller already holds
  * @throws Refusal `SEAT_TAKEN`
  */
 export function requireNotLent(

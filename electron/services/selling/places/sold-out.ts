@@ -11,8 +11,8 @@ import type { Uses } from '../../../terminal/uses'
 const catchUpMs = 250
 
 /**
- * Whether the replica's "sold out" can be trusted: it has as many claims for the events as the cluster counts now. If
- * not, this resolves after the replica's next change, or after a short wait.
+ * Whether the replica's "sold out" can be trusted, meaning that the replica and the cluster have the same number of
+ * claims for the events. If they differ, this resolves after the replica's next change or after a short wait.
  */
 export async function isPictureWhole(
   { connection, replica, clock }: { connection: Connection; replica: Replica; clock: Clock },
@@ -81,7 +81,7 @@ export function placesWanted(
   }
 }
 
-/** Adds the number of suitable places in other tills' baskets to a `SOLD_OUT`. Other errors pass through unchanged. */
+/** Extends a `SOLD_OUT` refusal with the number of suitable places in other tills' baskets. Other errors pass through. */
 export function withOthersBaskets(
   { replica, terminalId }: Uses<'replica' | 'terminalId'>,
   wanted: readonly PlaceSelection[],

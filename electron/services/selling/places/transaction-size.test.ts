@@ -8,7 +8,7 @@ import { oneOf } from './best-transaction'
 
 const seat = (slot: number) => ({ eventId: 'e', areaId: 'a', slot }) as TicketLine
 
-/** A hold on one of these sets of seats, by a basket that contains `held` and releases the seats it does not keep. */
+/** Builds a hold on one of these sets of seats. The basket contains `held`, and releases any seats that it does not keep. */
 function holdOf(alternatives: number[][], held: number[], others: number) {
   const mine = held.map(seat)
   const keys = Array.from({ length: others }, (_, n) => `k${n}`)

@@ -110,8 +110,8 @@ async function unlessSoldOut(
 }
 
 /**
- * A sale without a basket compares each of its places, its ticket types and gift cards, the order and the ledger, all
- * in one transaction. A larger sale must hold its places first.
+ * A sale without a basket is a single transaction, which compares each place, the ticket types, the gift cards, the order
+ * and the sequences. A sale that is too large for that must hold its places first.
  */
 function requireOneStep(
   lines: readonly unknown[],

@@ -36,7 +36,7 @@ async function begin(
   return (await north.selling.beginPayment(north.seller, { ...sale, payments })).order
 }
 
-/** A till's orders that are waiting for a device, as reported to its pages. */
+/** The orders that a till reports to its pages as waiting for a device. */
 async function openAt(till: TestTerminal): Promise<Order[]> {
   for await (const message of till.selling.till.follow(undefined, AbortSignal.timeout(5_000)))
     return message.value.paying

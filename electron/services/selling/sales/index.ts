@@ -43,7 +43,7 @@ export interface SalesService
   ): Promise<SaleReceipt>
   /** Records the sale of a manual ticket. */
   sellManualTicket(seller: Approved, sale: ManualTicketSale): Promise<SaleReceipt>
-  /** A sale's definite outcome: the order, or undefined once it can never be made. */
+  /** Determines a sale's final outcome. Returns the order, or undefined if the order can never be created. */
   settle(orderId: string): Promise<SaleReceipt | undefined>
 }
 
@@ -57,7 +57,7 @@ export function createSales(options: SalesOptions): SalesService {
     return receiptOf(order)
   }
 
-  /** Reads all that an order needs besides tickets, and validates its payments. Called again if any of those keys changes. */
+  /** Reads everything that an order needs besides tickets, and validates its payments. Runs again if any key it read changes. */
   const besides = async (
     {
       orderId,
@@ -76,7 +76,7 @@ export function createSales(options: SalesOptions): SalesService {
     return { discounts, goods, charges, others: [...others, ...gifts, ...spent] }
   }
 
-  /** Creates the order for a basket. Requesting an existing order with a different basket is refused. */
+  /** Creates the order for a basket. The request is refused if the order already exists for a different basket. */
   const makeOrderOf = (
     seller: Approved,
     input: Omit<Input<'selling', 'commit'>, 'payments'>,
@@ -206,7 +206,7 @@ function isOf(order: Order, lines: readonly Place[]): boolean {
   return lines.every(line => made.some(other => isSamePlace(other, line)))
 }
 
-/** The order and the change to give, for the cashier. */
+/** The result shown to the cashier: the order, and the change to give. */
 export function receiptOf(order: Order): SaleReceipt {
   const changeMinor = order.payments.reduce(
     (sum, p) => sum + (p.tenderedMinor ?? p.amountMinor) - p.amountMinor,

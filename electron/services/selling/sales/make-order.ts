@@ -19,8 +19,9 @@ export interface OrderPlan {
   deal: SaleSummary
   plan(latest: SequencesSnapshot): SaleTxn | Promise<SaleTxn>
   /**
-   * Examines the values that the failed transaction read back after the order and the sequences. Returns undefined to
-   * replan. `copiesAreDead` means that the failure itself proves that no earlier copy can still be applied.
+   * Examines the values that the failed transaction read back, other than the order and the sequences. Returns undefined
+   * if the sale should be planned again. `copiesAreDead` is set when the failure proves that no earlier copy can still be
+   * applied.
    * @param outcomeUnknown whether an earlier copy went unanswered
    */
   refused(
@@ -53,9 +54,11 @@ interface OrderMakerOptions extends Uses<'connection' | 'terminalId' | 'clock' |
 }
 
 /**
- * Creates each order at most once, without losing any. An id is written to the journal before its first message is sent.
- * An unanswered message may be applied at any time, so "not made" is reported only when no message is in flight, when a
- * compared key has changed, or after a tombstone.
+ * Creates each order at most once, and never loses one. An order's id is written to the journal before its first request
+ * is sent.
+ *
+ * An unanswered request may be applied at any time. "Not made" is therefore reported only when no request is in flight, a
+ * compared key has changed, or a tombstone has been written.
  */
 export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
   const { connection, terminalId, clock, auditLog, journal, requireSettled, log } = options
@@ -72,7 +75,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       )
     })
 
-  /** One attempt. @returns the order, or undefined to replan. */
+  /** Makes one attempt. @returns the order, or undefined if the sale must be planned again */
   const attempt = async (
     orderId: string,
     { plan, refused }: OrderPlan,
@@ -103,7 +106,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
       throw new Refusal('ORDER_ABANDONED', { orderId })
     }
     if ((sequencesKv?.modRevision ?? 0) !== latest.modRevision) {
-      // Every copy of this plan compares the old sequences, so none can be applied now.
+      // Every copy of this plan compares against the old sequences, so none can be applied now.
       outcomeUnknown.delete(orderId)
       return undefined
     }
@@ -130,7 +133,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     return undefined
   }
 
-  /** `make` may refuse before sending, while a copy of an earlier attempt can still arrive. In that case, write a tombstone. */
+  /** `make` may refuse without sending anything while an earlier attempt is still in flight. If so, write a tombstone. */
   const orCertainly = async (orderId: string, make: () => Promise<Order>): Promise<Order> => {
     try {
       return await make()
@@ -156,7 +159,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
           requireSettled()
           return orCertainly(orderId, make)
         })
-        // If all its messages were answered, the journal has closed the sale by now.
+        // If all the sale's requests were answered, the journal has closed the sale by now.
         .catch((error: unknown) => Promise.reject(journal.open.has(orderId) ? unknownAfter(error) : error))
         .finally(() => running.delete(orderId))
       running.set(orderId, sale)
@@ -164,7 +167,7 @@ export function createOrderMaker(options: OrderMakerOptions): OrderMaker {
     },
 
     async make(orderId, plan) {
-      // A copy from an earlier attempt may have had different compares from this one.
+      // An earlier attempt may have used different compares from this attempt.
       const outcomeWasUnknown = outcomeUnknown.has(orderId) || journal.open.has(orderId)
       try {
         for (let tries = 0; tries < planTries; tries++) {
@@ -207,7 +210,7 @@ async function begun(
   return order && order.status !== 'abandoned' ? order : undefined
 }
 
-/** A failed journal write does not change the outcome: the next start settles any id left open. */
+/** A failed journal write does not change the outcome, because any id left open is settled at the next startup. */
 async function noteEnd(options: OrderMakerOptions, orderId: string, how: Order | NotSold) {
   const { journal, auditLog, log } = options
   try {

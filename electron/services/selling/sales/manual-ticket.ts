@@ -28,7 +28,7 @@ export interface ManualTicketSale {
   soldFor?: string | undefined
   /** The name under which the money is recorded if the place is unavailable. */
   clashName: string
-  /** The order's note in that case, since there is no ticket to identify the performance and the seat. */
+  /** The order's note if the place is unavailable, since there is then no ticket to identify the performance and seat. */
   doubleSaleNote?(line: TicketLine): string
   wanted(): PlaceSelection & { pick: 'slot' }
   /** The key that prevents the manual ticket from being entered twice. May throw a refusal. */
@@ -36,8 +36,9 @@ export interface ManualTicketSale {
 }
 
 /**
- * The sale has already happened, so it is accepted even after sales have closed. It claims its place if that is available
- * and the event is not cancelled. Otherwise the order records the same amount as a merchandise item, with no ticket.
+ * The sale has already happened, so it is accepted even after sales have closed. It claims its place if the place is
+ * available and the event is not cancelled. Otherwise, the order has no ticket, and records the same amount as a
+ * merchandise item.
  */
 export function sellManualTicket(
   options: SalesOptions,

@@ -8,7 +8,7 @@ export interface OpenPayments {
   list(): Order[]
   /** Updates the list after this terminal carried out a step on the order. */
   note(order: Order): void
-  /** Finds an earlier run's open payments. The terminal's sequences list the orders; the cluster has their current state. */
+  /** Finds the payments that an earlier run left open. The sequences list the orders, which are then read from the cluster. */
   find(): Promise<void>
   close(): void
 }
@@ -42,7 +42,7 @@ export function createOpenPayments(options: OpenPaymentsOptions): OpenPayments {
     if (order && open.has(orderId) && keep(order)) onChange()
   }
 
-  // A supervisor elsewhere may have settled the payment, or another till exchanged the order.
+  // A supervisor elsewhere may have settled the payment, or another till may have exchanged the order.
   const stopWatching = replica.onChange(({ anew, orders }) => {
     for (const orderId of open.keys())
       if (anew || orders.has(keyspace.order.key(orderId)))

@@ -21,8 +21,8 @@ import { type PostingOptions, posted, shiftFor } from '../posting'
 type OrderPostingOptions = PostingOptions & { auditLog: AuditLog }
 
 /*
- * Builds the transactions that create an order. Each checks that the order is absent, and compares the sequences that
- * supply its numbers and the previous owner of the places.
+ * Builds the transactions that create an order. Each checks that the order is absent. It also compares the places'
+ * previous owner, and the sequences that supply the order's numbers.
  */
 
 /**
@@ -41,7 +41,7 @@ export type Making =
       until: string
       customerName?: string | undefined
       customerPhone?: string | undefined
-      /** For tickets split off from a reservation: the fields they inherit from it. */
+      /** The fields that tickets inherit from the reservation they were split off from. */
       keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor' | 'elsewhere'>
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
@@ -69,7 +69,7 @@ export interface SaleDetails {
   discounts: Order['discounts']
   /** The venue's fee, tax and cash rounding. */
   charges: Charges
-  /** Other keys that the transaction compares and writes, besides the order, sequences and basket: gift cards and vouchers. */
+  /** The gift cards and vouchers that the transaction compares and writes, besides the order, sequences and basket. */
   others: readonly Other[]
 }
 
@@ -191,8 +191,8 @@ export interface SaleTxn {
 }
 
 /**
- * Turns a basket into an order; a sale of goods alone has no basket. On failure it reads back the order, sequences,
- * basket and others.
+ * Turns a basket into an order. A sale of goods alone has no basket. On failure, reads back the order, the sequences, the
+ * basket and the keys in `others`.
  */
 export function commitTxn(
   options: OrderPostingOptions,
@@ -220,8 +220,8 @@ export function commitTxn(
 export type SellOneOf = SaleTxn & Pick<OneOf, 'asked' | 'taken'>
 
 /**
- * Sells the first available of `alternatives`, which all cost the same, in one step. On failure it reads back the order,
- * sequences, ticket types, others and the claims of `asked`, in that order.
+ * Sells the first available set in `alternatives` in one step. All the sets cost the same. On failure, reads back the
+ * order, the sequences, the ticket types, the keys in `others` and the claims of `asked`, in that order.
  */
 export function sellAtOnceTxn(
   options: OrderPostingOptions,
@@ -254,7 +254,7 @@ export function sellAtOnceTxn(
   return { txn, asked, taken, made: result => sales[taken(result) ?? -1]?.() }
 }
 
-/** Ensures that only the alternatives that fit the transaction are computed, each once. */
+/** Computes an alternative on first use, so that those that do not fit in the transaction are never computed. */
 function memoized<T>(make: () => T): () => T {
   let made: { value: T } | undefined
   return () => {
@@ -263,7 +263,7 @@ function memoized<T>(make: () => T): () => T {
   }
 }
 
-/** Abandons an order, so that no copy of its commit can create it, however late. On failure it reads back the order. */
+/** Abandons an order, so that even a very late copy of its commit cannot create it. On failure, reads back the order. */
 export function tombstoneTxn(orderId: string, terminalId: string, at: string): Txn {
   const key = keyspace.order.key(orderId)
   return {

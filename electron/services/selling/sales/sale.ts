@@ -53,7 +53,8 @@ export function saleOf(
     at: instantOf(clock),
     ...approvalOf(seller, actionOf(what.making), { comps: compsIn(what.lines) }),
     ...what,
-    // A till on 0.10.0 would not keep that entry up to date, and its audit would report an error.
+    // A till on 0.10.0 would not keep the order's entry in the buyer's index up to date, and its audit would report an
+    // error.
     isListedWithoutEvent:
       what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, formatVersions.changes),
   }

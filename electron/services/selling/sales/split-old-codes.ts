@@ -26,7 +26,7 @@ function withPartyCodesKept(
   return all
 }
 
-/** When an imported reservation is split, each old barcode follows its ticket. The old order number finds both parts. */
+/** When an imported reservation is split, each old barcode follows its ticket. The old order number matches both parts. */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   { orderId, elsewhere }: Order,
   stays: Order,
@@ -38,7 +38,7 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
     !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
   const all = withPartyCodesKept(elsewhere.tickets, isGoing)
   const going = all.filter(isGoing)
-  // The old order still lists them, so that a later import does not add them again.
+  // The old order still lists the split-off tickets, so that a later import does not add them again.
   const tickets = all.map(ticket =>
     going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket,
   )

@@ -88,7 +88,7 @@ export function splitReservation(
             lines,
             making,
             charges: venueCharges(replica.state),
-            // The voucher's one use stays with the old reservation.
+            // The voucher was used only once, and that use stays with the old reservation.
             discounts: goes.discounts.map(({ code: _counted, ...discount }) => discount),
             others: [
               {
@@ -113,9 +113,9 @@ export function splitReservation(
 const dayMs = 86_400_000
 
 /**
- * The new reservation's deadline. A reservation with a deposit does not expire, but the new one has no deposit and needs
- * a deadline, so it gets the start of its first performance. If that performance has begun or lasts for days, its end is
- * used instead. A renewal keeps its deadline, unless that has passed.
+ * The new reservation's deadline. A reservation with a deposit does not expire, but the new reservation has no deposit,
+ * so it expires when its first performance starts. If that performance has begun or lasts for days, the end time is used
+ * instead. A renewal keeps its deadline, unless the deadline has passed.
  */
 function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine[], nowMs: number): string {
   const { reservedUntil = whole.startedAt } = whole
@@ -131,7 +131,7 @@ function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine
   return new Date(Math.max(Date.parse(reservedUntil), Number.isFinite(firstMs) ? firstMs : 0)).toISOString()
 }
 
-/** The reservation without these tickets, and the bill of these tickets alone. Each keeps its discount and fee. */
+/** Returns the reservation without these tickets, and a separate bill for them. Each part keeps its discount and fee. */
 function partsOf(whole: Order, places: readonly Place[]) {
   requireStatus(whole, 'reserved')
   requireNoInvoice(whole)

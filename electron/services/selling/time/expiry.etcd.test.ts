@@ -27,7 +27,7 @@ const start = (id: string, aheadMs = 0) =>
     clock: { ...systemClock, now: () => Date.now() + passedMs + aheadMs },
   })
 
-/** The event is in a week, so after this time it is no longer on sale. */
+/** The event is a week away, so it is no longer on sale once this much time has passed. */
 const eventOverMs = 8 * 24 * hourMs
 
 const fromNow = (ms: number) => new Date(Date.now() + passedMs + ms).toISOString()

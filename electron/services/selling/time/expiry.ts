@@ -15,15 +15,17 @@ interface KeepTimeOptions extends Uses<'connection' | 'replica' | 'clock' | 'ter
 }
 
 /**
- * Frees expired blocks, and overdue reservations for past events. Any other reservation is kept until a till needs its
- * places (`overdue.ts`). Any terminal may do so, and only one succeeds: `selling` compares the revision of the block or
- * the order, and refuses if it has changed.
+ * Frees expired blocks, and overdue reservations for past events. Other reservations are kept until a till needs their
+ * places (see `overdue.ts`).
+ *
+ * Any terminal can run this job. Only one succeeds, because `selling` compares the revision of the block or order and
+ * refuses if it has changed.
  */
 export function keepTime(options: KeepTimeOptions): BackgroundJob {
   const { replica, clock, terminalId, selling } = options
   let seenReturning: string[] = []
   async function work() {
-    // Defer each place by one run, because during a journal replay the sale of a lent place arrives a moment later.
+    // Handle each place one run later, because a journal replay delivers the sale of a lent place after a short delay.
     await putBackLent(options, seenReturning)
     seenReturning = [...replica.state.returning.keys()]
     const { timedBlocks, presences, inventories } = replica.state

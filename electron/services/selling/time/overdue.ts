@@ -16,11 +16,11 @@ import type { Seller } from '../seller'
 export type OverdueOrder = Order & { reservedUntil: string }
 
 export interface Overdue {
-  /** The reservations that are overdue on every clock, earliest deadline first. A reservation with a deposit is never overdue. */
+  /** The reservations that are overdue by every till's clock, earliest first. One with a deposit is never overdue. */
   list(): Promise<OverdueOrder[]>
   /** The overdue reservations whose places can be resold, because none of their tickets has been admitted at a door. */
   noShows(): Promise<OverdueOrder[]>
-  /** Releases a reservation. @returns whether it could still be released */
+  /** Releases a reservation. @returns false if the reservation could no longer be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
   /**
    * Runs `hold`. If it fails only because overdue reservations have the places, releases those reservations, reports
@@ -88,7 +88,7 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 
   const release = async (by: Seller, { orderId, reservedUntil: until }: OverdueOrder): Promise<boolean> => {
-    // Every terminal derives the same step id, so the second one finds the step already done.
+    // Every terminal derives the same step id, so a second terminal finds that the step is already done.
     const operationId = `expired.${orderId}.${Date.parse(until)}`
     try {
       await releaseReservation(
@@ -97,13 +97,16 @@ export function createOverdue(options: OverdueOptions): Overdue {
       )
       return true
     } catch (error) {
-      // Collected, extended or released in the meantime.
+      // The reservation was collected, extended or released in the meantime.
       if (isRefusal(error)) return false
       throw error
     }
   }
 
-  /** The overdue reservations that a refused hold needs. Empty if they are not enough, or other claims block it too. */
+  /**
+   * The overdue reservations to release so that a refused hold can succeed. Empty if releasing them would not be enough,
+   * or if other claims also block the hold.
+   */
   const neededBy = async (wanted: readonly PlaceSelection[], refusal: unknown): Promise<OverdueOrder[]> => {
     if (isRefusal(refusal, 'SEAT_TAKEN')) {
       const { taken } = refusal.data

@@ -35,7 +35,7 @@ export function dueAt(
 ): Due[] {
   const due: Due[] = []
   const taken: Place[] = []
-  /** A long list has few distinct requests, and each search scans the whole inventory. */
+  /** Even a long list has few distinct requests. Remember the unmet ones, because each search scans the whole inventory. */
   const unmet = new Set<string>()
   for (const entry of lineAt(state, eventId, nowMs)) {
     const shape = [entry.count, entry.ticketType, entry.hasWheelchair, entry.maySitApart].join()
@@ -72,7 +72,7 @@ export function typesFor(
     .sort((a, b) => a.rank - b.rank || (a.type < b.type ? -1 : 1))
 }
 
-/** All the tickets for an entry, or none. */
+/** Finds all the tickets that an entry needs. If some are unavailable, it returns none. */
 function fitting(
   state: ReplicaState,
   types: readonly TicketType[],
@@ -84,7 +84,7 @@ function fitting(
     if (tickets.length === entry.count) return tickets
   }
   if (!entry.maySitApart || entry.hasWheelchair) return []
-  // People who sit apart anyway may sit in different zones.
+  // If the group cannot sit together anyway, its seats can be in different zones.
   const seated = types.filter(({ sells }) => sells.by === 'zones')
   const singles: SlotRequest[] = []
   while (singles.length < entry.count) {

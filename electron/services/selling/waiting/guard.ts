@@ -11,8 +11,8 @@ import { dueAt } from './due'
 import { bypassAt, lineAt } from './line'
 
 /**
- * Like `choose`, but excludes the places allocated to a waiting list. If the replica is missing an entry, the transaction
- * fails, because adding an entry rewrites the ticket types that every hold and sale compares.
+ * Like `choose`, but excludes the places allocated to a waiting list. Adding an entry writes the ticket types, which
+ * every hold and sale compares, so the transaction fails if the replica is missing an entry.
  */
 export function chooseAfterWaiting(
   { replica: { state }, terminalId }: Uses<'replica' | 'terminalId'>,

@@ -20,7 +20,7 @@ export function lineAt(state: ReplicaState, eventId: string, nowMs: number): Wai
   )
 }
 
-/** Which till may bypass the event's waiting list, and until when. */
+/** Which till is allowed to bypass the event's waiting list, and until when. */
 export function bypassAt(state: ReplicaState, eventId: string, nowMs: number) {
   const bypass = keptOf(state, keyspace.bypass).get(keyspace.bypass.key(eventId))
   return bypass && Date.parse(bypass.until) > nowMs ? bypass : undefined

@@ -14,9 +14,10 @@ export interface WaitingListOffer extends Pick<SaleDetails, 'orderId' | 'buyer' 
 }
 
 /**
- * Reserves available places on behalf of the waiting list, in a single attempt. It needs no journal or tombstone: failure
- * is never reported to a user, and `others` includes the entry, so only one attempt or late copy can succeed.
- * @returns the revision of the reservation; undefined if a compared key has changed
+ * Reserves available places on behalf of the waiting list, in a single attempt. This needs no journal or tombstone,
+ * because a failure is never reported to a user. `others` includes the entry, so only one attempt or late copy can
+ * succeed.
+ * @returns the revision of the reservation, or undefined if a compared key has changed
  */
 export function reserveOffer(
   options: TerminalParts & PostingOptions,

@@ -12,8 +12,8 @@ import { newKeys } from './keys'
 const answersWithinMs = 5_000
 
 /**
- * Contacts the computer that the code names and returns this till's credentials for its cluster. The private key is
- * generated here and is never sent.
+ * Contacts the computer identified by the code, and returns this till's credentials for that computer's cluster. The
+ * private key is generated locally and is never sent.
  * @throws Refusal `INVITATION_UNUSABLE`
  */
 export async function acceptInvitation(

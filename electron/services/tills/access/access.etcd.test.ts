@@ -13,7 +13,7 @@ import { workerCluster } from '../../../tools/testing/worker-cluster'
 const namespace = 'ticketcd/'
 const password = 'a long password'
 
-/** The application, with a page whose user is an admin. */
+/** Starts the application and opens a page with an admin signed in. */
 async function start(dataDir: string, cluster: ClusterAccess = { endpoints: [] }) {
   const { page, ...app } = await launchApp(dataDir, cluster)
   const who = { username: 'ines', name: 'Ines', password }
@@ -64,7 +64,7 @@ it('moves at its next start to a cluster that admits it, has a separate identity
     await using till = await start(dataDir)
     expect(till.terminalId).toBe('T02')
     expect(await till.page.access.state()).toMatchObject({ now: { ...there, username: 'till' } })
-    // The reports process is admitted too.
+    // The cluster also admits the process that runs the reports.
     for await (const state of await till.page.reports.state()) {
       if (state.phase === 'failed') expect.fail(state.problem)
       if (state.phase === 'live') break

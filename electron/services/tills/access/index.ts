@@ -40,7 +40,7 @@ type NamespacedAccess = ClusterAccess & { namespace: string }
 
 export type TillAccessService = ReturnType<typeof createAccess>
 
-/** Manages which cluster this terminal uses, now and from its next start, and how it connects. */
+/** Manages which cluster this terminal uses and how it connects, both now and after the next restart. */
 export function createAccess(options: {
   /** With no endpoints, the cluster in use is the embedded one, which starts and stops with the terminal. */
   inUse: NamespacedAccess
@@ -50,7 +50,7 @@ export function createAccess(options: {
   folder: string
   /** The id of the cluster in use, if this terminal knows it. */
   clusterId(): Promise<string | undefined>
-  /** The name that other tills show for this one before it is enrolled: its computer and data folder. */
+  /** The name that other tills show for this till before it is enrolled. It consists of the computer and data folder. */
   name: string
   /** The unique id of this till's data folder. */
   folderId(): Promise<string>
@@ -80,7 +80,7 @@ export function createAccess(options: {
     ...(username !== undefined && { username }),
     ...(keeper !== undefined && { isShared: true as const }),
   })
-  /** @param isEdit fill in missing credentials from the ones in use, if these nodes may receive them */
+  /** @param isEdit whether to fill in missing credentials from the current ones, if these nodes are allowed to receive them */
   const wanted = (access: WantedAccess | undefined, isEdit = false): NamespacedAccess => {
     if (!access) return inUse
     const { endpoints, namespace, ...given } = access
@@ -90,7 +90,7 @@ export function createAccess(options: {
   /** A terminal has a separate identity in each cluster, with its own numbers and unfinished sales. */
   const folderIn = async (id: string, given: NamespacedAccess, here: string | undefined): Promise<string> => {
     const { namespace, hosts, credentials } = given
-    // The CA identifies the same inviter, even if a restore gave its cluster a new id.
+    // A matching CA means that the inviter is the same, even if a restore gave its cluster a new id.
     const isSameInviter = hosts && inUse.hosts && credentials?.authority === inUse.credentials?.authority
     if (namespace === inUse.namespace) {
       if (id === here || isSameInviter) return folder
@@ -100,7 +100,7 @@ export function createAccess(options: {
     return clusterFolder(id, namespace)
   }
 
-  /** Saves the access if a node admits this terminal and no node rules it out. */
+  /** Saves the connection details if at least one node admits this terminal and no node rules out the cluster. */
   const save = async (given: NamespacedAccess): Promise<Saved> => {
     expectFreeToLeave(topology())
     const nodes = await testConnection(given)
@@ -134,7 +134,7 @@ export function createAccess(options: {
     for (const listener of listeners) listener(next)
   }
 
-  /** @returns undefined if no node agent made the code */
+  /** @returns undefined if the code was not issued by a node agent */
   async function joinComputers(code: string) {
     const read = readCode(code)
     if (!('invitation' in read)) return undefined
@@ -160,7 +160,7 @@ export function createAccess(options: {
   }
 
   return {
-    /** How the cluster in use is reached now. */
+    /** The current connection details for the cluster in use. */
     inUse: () => inUse,
 
     async state(): Promise<AccessState> {
@@ -191,7 +191,7 @@ export function createAccess(options: {
       return { saved: true, nodes: [] }
     },
 
-    /** Like `join`, but for this till's own venue on another computer. The terminal must then restart. */
+    /** Like `join`, but for when this till's own venue is on another computer. The terminal must restart afterwards. */
     async rejoin(code: string): Promise<void> {
       const next = (await joinComputers(code)) ?? (await joinInviter(code))
       await queue.execute(() => store.write(next, folder))

@@ -2,9 +2,9 @@ import type { WantedAccess } from '#shared/tills/access-contract'
 import type { ClusterAccess, Credentials } from '../../../cluster/etcd/access/model'
 
 /**
- * The credentials to send when a user edits the cluster connection: those entered, with any gaps filled from those in
- * use. The credentials in use are sent only to the current nodes, or to nodes certified by the same CA. Otherwise anyone
- * at the till could have the password sent to their own server.
+ * The credentials to send when a user edits the cluster connection. Fields left empty are filled in from the current
+ * credentials, but only for the current nodes or for nodes certified by the same CA. Otherwise, anyone at the till could
+ * have the password sent to their own server.
  */
 export function completed(
   { endpoints, namespace: _, ...given }: WantedAccess,

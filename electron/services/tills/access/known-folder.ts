@@ -6,7 +6,7 @@ import type { Log } from '../../../platform/logging/log'
 export type KnownTill = Pick<StoredTerminal, 'terminalId' | 'folder' | 'folderId'>
 
 /**
- * Whether a cluster has enrolled this till with this data folder. If so, the cluster is the same venue, restored at other
+ * Whether a cluster has enrolled this till with this data folder. If so, the cluster is the same venue restored at new
  * addresses, and the till keeps its identity.
  * @throws ClusterFailure
  */
@@ -15,7 +15,7 @@ export async function isKnownTo(
   { terminalId, folder, folderId }: KnownTill,
   log: Log,
 ): Promise<boolean> {
-  // Imported lazily: the client is slow to load, and a starting till should not wait for it.
+  // Imported lazily, because the client is slow to load and should not delay the till's startup.
   const { connect } = await import('../../../cluster/etcd/connection')
   const connection = connect({ ...access, seed: terminalId, log })
   try {

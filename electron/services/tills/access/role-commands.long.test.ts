@@ -53,7 +53,7 @@ it('sells as the user created by the displayed commands, who can access only tha
     await till.page.selling.hold({ ...sale, wanted: seats(0) })
     const { order } = await till.page.selling.commit({ ...sale, payments: cash(40_00) })
     expect(order.status).toBe('sold')
-    // This user may sell and nothing else, so the till offers no backups.
+    // This user is only allowed to sell, so the till offers no backups.
     for await (const state of await till.page.backups.state()) if (state.isForbidden) break
   }
 

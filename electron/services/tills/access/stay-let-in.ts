@@ -5,7 +5,7 @@ import { askInviter, type InviterQuestion } from '../../../cluster/etcd/gateway/
 import type { Log } from '../../../platform/logging/log'
 import { newKeys } from './keys'
 
-/** The pause after the inviter has answered, and the pause after a failed search for it. */
+/** How long to pause after the inviter has answered, and after a search for the inviter has failed. */
 const pauseMs = { answered: 200, searched: 5_000 }
 /** How many addresses and host names to remember. */
 const hostsKept = 20
@@ -41,7 +41,7 @@ export async function refreshed<T extends ClusterAccess>(
  */
 export async function stayLetIn(options: {
   access(): ClusterAccess
-  /** Switches to this access. */
+  /** Switches to these connection details. */
   use(access: ClusterAccess): Promise<void>
   onShutOut(): void
   /** Joins the venue's cluster with this code, after which the inviter is no longer needed. */
@@ -64,7 +64,7 @@ export async function stayLetIn(options: {
       wait = true
     } catch (error) {
       if (signal.aborted) return
-      // Only logged, because the till's status already shows that no node is reachable.
+      // Just log the error, because the till's status already shows that no node is reachable.
       if (wait)
         log.warn(
           { 'event.action': 'inviter-not-asked', err: error },

@@ -1,7 +1,7 @@
 import { defaultNamespace } from '../../../data/keyspace'
 import { isPacked, startCommand } from '../../../platform/installation'
 
-/** The command that starts this application, packaged or from its folder. */
+/** The command that starts this application, whether it is packaged or run from its folder. */
 const program = () =>
   process.versions.electron && !process.defaultApp && !isPacked() ? quoted(process.execPath) : startCommand()
 

@@ -7,7 +7,7 @@ import { whereabouts } from './own-addresses'
 import { withCertificate } from './tills'
 import type { Vouching } from './vouching'
 
-/** After a till switches to a new certificate, its in-flight calls get this long to finish on the old one. */
+/** After a till switches to a new certificate, calls that use the old one have this long to finish. */
 const lastWordsMs = 10_000
 
 /** Answers the status requests of invited tills, and gives them new certificates. */
@@ -15,7 +15,7 @@ export function answerTills(options: {
   invited: Invited
   vouch: Vouching
   inTurn<T>(work: () => Promise<T>): Promise<T>
-  /** Resolves when the invited tills change, or `signal` aborts. */
+  /** Resolves when the list of invited tills changes or `signal` aborts. */
   changed(signal: AbortSignal): Promise<void>
   /** The nodes' current ports at an address. */
   portsAt(address: string): readonly number[]
@@ -71,7 +71,7 @@ export function answerTills(options: {
           await invited.change(till.id, { isToRenew: false, ...withCertificate([shown], certificate) })
           log.info({ 'event.action': 'till-renewed', folder: till.folder }, 'gave a till a new certificate')
         }
-        // The till may have found this computer at another address than before.
+        // The till may have reached this computer at a new address.
         if (till.address !== address) await invited.change(till.id, { address })
         return {
           ...whereabouts(address, portsAt(address)),

@@ -60,7 +60,7 @@ it('keeps selling through nodes added after the invitation, when the first node 
   const waysOfSecond = async () => (await second.page.access.state()).now?.endpoints.length
   const sell = async (seat: number) => {
     const sale = newSale()
-    // While the nodes elect a leader the till refuses, and the cashier presses the key again.
+    // The till refuses while the nodes are electing a leader, so the cashier presses the key again.
     await eventually(() => second.page.selling.hold({ ...sale, wanted: seats(seat) }))
     const payments = cash(smallVenue.hall.adultMinor)
     expect(await eventually(() => second.page.selling.commit({ ...sale, payments }))).toMatchObject({

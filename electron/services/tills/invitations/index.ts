@@ -28,7 +28,7 @@ export interface InvitationService
     Service<'invitations', 'invite' | 'withdraw' | 'renew' | 'revoke'> {
   /** Creates an invitation programmatically. @returns the code */
   codeFor(by: string, wanted: InvitationRequest): Promise<string>
-  /** Follows the node agent, once the computer has one. */
+  /** The job that tracks the node agent, once the computer has one. */
   readonly following: BackgroundJob
   close(): Promise<void>
 }
@@ -38,7 +38,7 @@ interface InvitationRequest {
   keepsData?: boolean | undefined
 }
 
-/** A disconnected till asks for the reason. Keep listening this long to answer it. */
+/** A till that has been disconnected asks why. Keep listening for this long, so that it gets an answer. */
 const farewellMs = 2_000
 
 interface InvitationsOptions
@@ -53,9 +53,9 @@ interface InvitationsOptions
 }
 
 /**
- * Lets tills on other computers use this computer's nodes. Listens only on addresses to which a till was invited. When
- * the venue's computers form the cluster, the node agent handles invitations, and only tills on release 0.10.0 are still
- * served here.
+ * Lets tills on other computers use this computer's nodes. Listens only on the addresses used in invitations. Once the
+ * venue's computers form the cluster, the node agent handles invitations, and this service is used only by tills on
+ * release 0.10.0.
  */
 export function createInvitations(options: InvitationsOptions): InvitationService {
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options

@@ -21,7 +21,7 @@ import { acceptInvitation } from '../access/accept-invitation'
 
 const namespace = 'ticketcd/'
 const who = { username: 'ines', password: 'a long password' }
-/** A second loopback address. A server on 127.0.0.1 cannot be reached at it. */
+/** A second loopback address, which does not reach a server that listens on 127.0.0.1. */
 const address = '127.0.0.2'
 
 /** The first state for which `found` returns a value. */
@@ -112,7 +112,7 @@ it('lets a till with a code sell through another till’s cluster, until its acc
   // The invited till gets the node's measurements too.
   for await (const { nodes } of await second.page.cluster.health()) if (nodes[0]?.quotaBytes) break
 
-  // Only the till that runs the nodes may change them.
+  // Only the till that runs the nodes is allowed to change them.
   const elsewhere = { code: 'NOT_OWN_CLUSTER', data: { runBy: 'inviting-till' } }
   const removing = second.page.cluster.begin({ task: 'remove-member', node: 'node-1' })
   await expect(removing).rejects.toMatchObject(elsewhere)
@@ -128,7 +128,7 @@ it('lets a till with a code sell through another till’s cluster, until its acc
     first.page,
     ({ tills }) => tills.find(till => till.terminalId === 'T02' && till.running)?.invited,
   )
-  // The till switches to a new certificate while it sells. The old certificate is then refused.
+  // The till switches to a new certificate while it is selling. The old certificate is then refused.
   const before = await accessInUse(other, { endpoints: [] })
   let isRenewed = false
   const sellingOn = (async () => {
@@ -158,11 +158,11 @@ it('lets a till with a code sell through another till’s cluster, until its acc
   // No invited tills remain.
   for (const port of ports) await expect.poll(() => listensAt(port)).toBe(false)
   const [refused] = await holding
-  // The outcome of the interrupted hold is unknown to the till. The next line shows that it held nothing.
+  // The till does not know the outcome of the interrupted hold. The next hold shows that no seats were taken.
   expect(['NO_QUORUM', 'OUTCOME_UNKNOWN']).toContain(isDefinedError(refused) && refused.code)
   await first.page.selling.hold({ ...newSale(), wanted: seats(4) })
 
-  // Anyone at the till may enter a new code, and the till keeps its id.
+  // Anyone at the till can enter a new code, and the till keeps its id.
   await expectJoined(second.page, await invite(first.page))
   await second.page.access.startAgain()
   const signIn = async () => (await safe(second.page.session.signIn(who))).isSuccess

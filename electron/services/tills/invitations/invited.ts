@@ -6,7 +6,7 @@ import { tillWith, withChanged } from './tills'
 
 export type Invited = ReturnType<typeof keepInvited>
 
-/** The tills on other computers that may use this computer's nodes. A change is saved before it takes effect. */
+/** The tills on other computers that are allowed to use this computer's nodes. Changes are saved before they take effect. */
 export function keepInvited(store: PersistedValue<InvitedRecord>, onChange: () => void) {
   let record: InvitedRecord | undefined
   const write = async (next: InvitedRecord) => {

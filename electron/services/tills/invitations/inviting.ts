@@ -13,7 +13,7 @@ export function createInviting(options: {
   invited: Invited
   namespace: string
   inTurn(work: () => Promise<void>): Promise<void>
-  /** Called when the addresses with an invitation change. */
+  /** Called when the set of addresses that have an invitation changes. */
   onChange(): Promise<void>
   /** The nodes' current ports at an address. */
   portsAt(address: string): readonly number[]

@@ -9,7 +9,7 @@ const listenAgainMs = 5_000
 /** This computer's gateways, one for each address that it listens on. */
 export function createListening(options: {
   open(address: string): Promise<Gateway>
-  /** The addresses to which a till was invited. */
+  /** The addresses that tills were invited to connect to. */
   invitedTo(): readonly string[]
   inTurn(work: () => Promise<void>): Promise<void>
   /** Called after each check of this computer's addresses. */
@@ -19,7 +19,7 @@ export function createListening(options: {
 }) {
   const { open, invitedTo, inTurn, onLook, clock, log } = options
   const gateways = new Map<string, Gateway>()
-  /** The addresses that fail, so that each is logged once. */
+  /** The addresses that could not be listened on, so that each failure is logged only once. */
   const failing = new Set<string>()
   let stopWaiting = () => {}
 
@@ -39,7 +39,10 @@ export function createListening(options: {
     }
   }
 
-  /** Listens on every address to which a till was invited. If one of them no longer exists, listens on all current addresses. */
+  /**
+   * Listens on every address that a till was invited to connect to. If one of them no longer exists, listens on all the
+   * computer's current addresses.
+   */
   const listen = async () => {
     const addresses = invitedTo()
     const isLost = addresses.some(address => !isOwnAddress(address))
@@ -63,7 +66,7 @@ export function createListening(options: {
   return {
     /** Call it inside `inTurn`. */
     listen,
-    /** Runs `listen` after a delay, for the tills that are still invited then. */
+    /** Runs `listen` after a delay, for whichever tills are still invited by then. */
     listenIn,
     /** The nodes' current ports at this address. */
     portsAt: (address: string): readonly number[] => gateways.get(address)?.ports ?? [],

@@ -4,7 +4,7 @@ import { type RecordsLater, recordLater } from '../../../terminal/record-later'
 
 export type InvitationNote = ReturnType<typeof noteIn>
 
-/** Logs a change of access and audits it in the background: admitting or removing a till must not wait. */
+/** Logs an access change. The audit record is written in the background, so that admitting or removing a till never waits. */
 export function noteIn(terminal: RecordsLater & { terminalId: string }) {
   const { terminalId, log } = terminal
   return (by: string, done: AuditAction): void => {

@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
 import type { InviterLocation } from '../../../cluster/etcd/gateway/inviter'
 
-/** The addresses at which other computers may reach this one. Self-assigned (link-local) addresses are useless. */
+/** The addresses at which other computers can reach this one. Self-assigned (link-local) addresses are of no use. */
 export function ownAddresses(): string[] {
   return Object.values(networkInterfaces())
     .flatMap(addresses => addresses ?? [])
@@ -10,18 +10,18 @@ export function ownAddresses(): string[] {
     .map(({ address }) => address)
 }
 
-/** Whether this computer has the address now. It has all of 127.0.0.0/8, though its interfaces list one address. */
+/** Whether the address currently belongs to this computer. All of 127.0.0.0/8 does, though the interfaces list only one. */
 export const isOwnAddress = (address: string): boolean =>
   address.startsWith('127.') || ownAddresses().includes(address)
 
-/** This computer's address on the network of `other`. Falls back to its first address, or to loopback without a network. */
+/** This computer's address on the same network as `other`. Falls back to its first address, or to loopback if it has none. */
 export function addressNear(other: string | undefined): string {
   const own = other?.startsWith('127.') ? [] : ownAddresses()
   const network = other?.replace(/\d+$/, '')
   return own.find(address => network && address.startsWith(network)) ?? own[0] ?? '127.0.0.1'
 }
 
-/** This computer's names, which a router, the system or multicast DNS may resolve for others. */
+/** This computer's host names, which other computers may be able to resolve via a router, the system or multicast DNS. */
 function ownNames(): string[] {
   const name = hostname()
   return [...new Set([name, `${name.split('.')[0]}.local`])]

@@ -4,7 +4,7 @@ import { drawPorts } from '../../../cluster/etcd/local'
 const portCount = 5 + 1
 
 /**
- * All ports of an inviting computer. They are chosen only once, because tills on other computers store them.
+ * All the ports that an inviting computer uses. They are chosen only once, because tills on other computers store them.
  * @param known the ports chosen so far; the same array is returned if none is missing
  */
 export async function withAllPorts(known: number[] = []): Promise<number[]> {

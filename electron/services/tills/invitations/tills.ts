@@ -4,7 +4,7 @@ import type { InvitedRecord, InvitedTill } from '../../../cluster/etcd/gateway/i
 /** A joining till, with its new certificate. */
 export type NewTill = Pick<InvitedTill, 'id' | 'folder' | 'address' | 'since'> & { certificate: string }
 
-/** Returns the record with an admitted till added, or updated if it was admitted before. */
+/** Returns the record with a newly admitted till added. If the till was admitted before, its entry is updated. */
 export function withTill(record: InvitedRecord, { certificate, ...till }: NewTill): InvitedRecord {
   const known = record.tills.find(({ id }) => id === till.id)
   const others = record.tills.filter(other => other !== known)

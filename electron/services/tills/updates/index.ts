@@ -14,8 +14,8 @@ import { readRelease, readTypedSource } from './source'
 const beforeShowMs = 3 * 3_600_000
 
 /**
- * Why a till must not restart for an update now; undefined if it may.
- * @param terminalId the till that would restart; undefined if it runs the nodes, so that all tills would stop
+ * The reason why a till must not restart for an update now, or undefined if a restart is safe.
+ * @param terminalId the till that would restart; undefined if it runs the nodes, in which case all tills would stop
  */
 function whyNotNow(
   { baskets, inventories }: ReplicaState,

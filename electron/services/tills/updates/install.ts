@@ -15,7 +15,7 @@ export interface Update {
   sha256: string
 }
 
-/** The new version, and the previous one for rolling back. */
+/** Keep the new version, plus the previous one in case of a rollback. */
 const versionsKept = 2
 const draftLastsMs = 24 * 3_600_000
 
@@ -29,7 +29,7 @@ export async function installUpdate(
   versionsDir: string,
   whyNotNow: () => UpdateProblem | undefined,
 ): Promise<UpdateProblem | undefined> {
-  // Another till on this computer may already have installed it.
+  // Another till on this computer may already have installed this version.
   if (whyNotNow() || (await installedVersions(versionsDir)).includes(version)) return whyNotNow()
   await mkdir(versionsDir, { recursive: true, mode: 0o700 })
   const draft = await mkdtemp(join(versionsDir, 'draft-'))

@@ -1,6 +1,9 @@
 import type { Topology } from '#shared/computers/topology'
 
-/** Which tills stop when this computer restarts. `majority` means all, but only because another of the three voters is down. */
+/**
+ * Which tills stop when this computer restarts. `majority` means that they all stop, but only because another of the
+ * three voting nodes is already down.
+ */
 export function restartStops(
   runsNodes: boolean,
   topology: Topology | undefined,

@@ -13,7 +13,7 @@ const answerWithinMs = 10_000
 const isAddress = (source: string) => /^https?:/i.test(source)
 const addressOf = (source: string, name: string) => `${source.replace(/\/+$/, '')}/${name}`
 
-/** A web address, or else the path of a folder. @throws Refusal `BAD_PATH` */
+/** Interprets the text as a web address, or else as a folder path. @throws Refusal `BAD_PATH` */
 export const readTypedSource = (typed: string, stored: string | undefined): string =>
   /^https?:\/\/\S+$/i.test(typed.trim()) ? typed.trim() : readTypedPath(typed, stored)
 
@@ -51,7 +51,10 @@ async function readList(source: string): Promise<{ text: string; from: string }>
   return { text, from: source }
 }
 
-/** Reading an unreachable share blocks one of Node's four file threads, which sales need, so reads of a folder never overlap. */
+/**
+ * Reads of one folder never overlap. Each read of an unreachable share blocks one of Node's four file I/O threads, and
+ * sales need those threads.
+ */
 const readings = new Map<string, Promise<string>>()
 
 async function readInFolder(folder: string): Promise<string> {

@@ -22,7 +22,7 @@ const venue = venueForEachTest()
 const listOf = (version: string, name = 'new.tar') =>
   JSON.stringify({ version, archives: { [buildTarget]: { name, sha256: 'of another file' } } })
 
-/** A till on version 0.9.0 that checks a folder containing this list, the given number of minutes before the show. */
+/** Starts a till on version 0.9.0, the given number of minutes before the show. It checks a folder that contains `list`. */
 async function looking(
   list: string,
   { minutes = 600, runsNodes = false, computers = undefined as Topology | undefined } = {},

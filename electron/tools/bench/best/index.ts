@@ -9,8 +9,8 @@ import { type BenchHall, type SellOutFigures, startTills } from './sell-out'
 const venue: BenchHall = { rows: 40, blocks: [15, 20, 15] }
 
 /**
- * `cli bench best`: orders per second when all terminals request the best two seats until a hall is sold out, compared
- * with the same terminals taking any two of the same number of places.
+ * `cli bench best` measures orders per second while all terminals request the best two seats until a hall is sold out.
+ * The baseline is the same terminals taking any two places from an area of the same size.
  */
 export async function benchBest({ flags, values, io }: Invocation): Promise<number> {
   const clients = countOf(values, 'clients', 32)

@@ -9,7 +9,7 @@ export interface BestResult {
   pairs: number
   ours: SellOutFigures
   raw: SellOutFigures
-  /** Hold requests that got no seats, per order of `ours`. */
+  /** The number of hold requests that got no seats, per order on the `ours` side. */
   conflictsPerOrder: number
 }
 

@@ -13,10 +13,10 @@ import { type SellOut, untilSoldOut } from '../until-sold-out'
  * taking either the best seats in a hall or any places in a standing area.
  */
 
-/** `best`: the best seats of a hall. `random`: any places of a standing area. */
+/** `best` takes the best seats in a hall, and `random` takes any places in a standing area. */
 export type Choosing = 'best' | 'random'
 
-/** The results of one process's terminals selling out an event. */
+/** The results from the terminals in one process, after they have sold out an event. */
 export interface SoldOut extends SellOut {
   orders: number
   /** Hold requests that got no seats, because they lost the race for every alternative. */

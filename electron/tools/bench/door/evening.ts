@@ -68,7 +68,7 @@ export async function openEvening(cluster: TestCluster, tickets: number, running
   }
   await writeAll({ connection: keys, entries: sales() })
 
-  // Nothing that the replica keeps changes during the evening, so the doors share it.
+  // The doors can share one replica, because none of its data changes during the evening.
   const replica = running.add(createReplica({ connection: keys, log, now: clock.now }))
   await replica.ready
 
@@ -90,7 +90,10 @@ export async function openEvening(cluster: TestCluster, tickets: number, running
     return { ...door, cables }
   }
 
-  /** Compares the cluster and a manager's list with the ushers' screens. @param greens the ids of each ticket's accepted scans */
+  /**
+   * Compares the cluster and a manager's list with the ushers' screens.
+   * @param greens the ids of each ticket's accepted scans
+   */
   async function check(doors: readonly CabledDoor[], greens: readonly string[][]) {
     const giveUpAt = performance.now() + settledWithinMs
     const until = async (holds: () => boolean) => {

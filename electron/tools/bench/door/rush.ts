@@ -8,7 +8,7 @@ import { type CabledDoor, openEvening } from './evening'
 interface Rush {
   tickets: number
   doors: number
-  /** Makes a mutant of each door. */
+  /** Wraps each door's connection to turn the door into a mutant. */
   wrap?(connection: Connection): Connection
   signal?: AbortSignal
   onProgress?(scansLeft: number): void
@@ -17,7 +17,7 @@ interface Rush {
 /** Without this pause, a disconnected door would finish its queue before the cluster is back. */
 const betweenScansMs = 20
 
-/** Each injects a fault and returns a function that heals it. */
+/** The available faults. Each one is a function that injects the fault and returns a function that heals it. */
 function faultsOf({ local, nodes }: TestCluster, doors: readonly CabledDoor[]) {
   const onCables = (third: number, strike: (cable: CabledDoor['cables'][number]) => void) => () => {
     const cables = doors.filter((_, n) => n % 3 === third).flatMap(door => door.cables)
@@ -41,8 +41,8 @@ function faultsOf({ local, nodes }: TestCluster, doors: readonly CabledDoor[]) {
 }
 
 /**
- * Doors scan every ticket twice: half of the tickets at two doors simultaneously, the rest again later. A fault is
- * injected in every other interval.
+ * The doors scan every ticket twice. Half of the tickets are scanned at two doors simultaneously, and the rest are
+ * scanned again later. A fault is injected in every other interval.
  */
 export async function rush(cluster: TestCluster, { tickets, doors: count, wrap, signal, onProgress }: Rush) {
   const running = new Running()

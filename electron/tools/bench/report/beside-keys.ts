@@ -9,7 +9,7 @@ import { type BenchPair, interleavedPairs } from '../measure'
 /** Revenue by type of event, in minor units. */
 type FiguresByKey = ReadonlyMap<string, number>
 
-/** Times revenue by type of event, in milliseconds: read from the copy, and added up from the keys. */
+/** Measures how many milliseconds it takes to get revenue by event type, both from the reporting copy and from the keys. */
 export async function measureBesideKeys(
   connection: Connection,
   store: Store,

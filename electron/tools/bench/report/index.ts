@@ -15,7 +15,7 @@ import { measureBesideKeys } from './beside-keys'
 import { measureEachReport, type ReportTime, repeatSales } from './many-tickets'
 
 interface ReportBenchResult {
-  /** Milliseconds that the copy and the keys each took to answer. */
+  /** How many milliseconds each query took, from the reporting copy and from the keys. */
   pairs: BenchPair[]
   /** How fast the copy was built from the existing orders. */
   ordersPerSecond: number
@@ -25,9 +25,9 @@ interface ReportBenchResult {
 }
 
 /**
- * `cli bench report`: compares reading revenue by type of event from the reporting copy with adding it up from the
- * orders' keys, as TickETCD did. Runs on its own cluster with `--sold` orders. Then times every report over `--tickets`
- * tickets.
+ * `cli bench report` compares two ways of getting revenue by event type: reading it from the reporting copy, and adding
+ * it up from the orders' keys as TickETCD did. It runs on its own cluster with `--sold` orders. It then times every
+ * report over `--tickets` tickets.
  */
 export async function benchReport({ flags, values, io }: Invocation): Promise<number> {
   const options = {

@@ -35,7 +35,7 @@ export async function repeatSales(file: string, count: number): Promise<number> 
 
 const ofOneEvent: readonly ReportName[] = ['settlement', 'pace', 'seats', 'seats-packed', 'by-order']
 
-/** Reads every report over all days, `times` times one after the other. */
+/** Runs every report over the full date range, `times` times in a row. */
 export async function measureEachReport(
   file: string,
   venueTime: string,
@@ -52,7 +52,7 @@ export async function measureEachReport(
         const filter = ofOneEvent.includes(name) || name.startsWith('run-') ? { ...always, eventId } : always
         const from = performance.now()
         await readReport(store, name, filter)
-        // The first round reads the file.
+        // The first round is not counted, because it loads the file.
         if (n >= 0) taken.get(name)?.push(performance.now() - from)
       }
     return [...taken].map(([name, ms]) => ({ name, p50Ms: percentile(ms, 0.5), p95Ms: percentile(ms, 0.95) }))

@@ -6,8 +6,9 @@ export interface Load {
 }
 
 /**
- * Runs `clients` concurrently for `forMs`. Stops early when a client runs out of work, so the load never tails off.
- * However busy the computer is, each client begins an operation, and the loop lasts until the first one is done.
+ * Runs `clients` concurrently for `forMs`. Stops early when a client runs out of work, so that the load never tails off.
+ * Even on a busy computer, each client begins an operation, and the loop lasts at least until the first operation is
+ * done.
  * @param next starts a client's next operation, or returns undefined if there is none
  */
 export async function closedLoop<C>(

@@ -4,9 +4,9 @@ import { type BenchPair, interleavedPairs } from '../measure'
 import { type SaleResult, saleResult } from './report'
 import { startTerminals, type TerminalsOptions, type ThroughputFigures } from './terminals'
 
-/** How long each side runs under load. Sales still in flight at the end do not count, so each client needs time for many. */
+/** How long each side runs under load. Sales in flight at the end do not count, so each client needs time for many sales. */
 const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
-/** Unmeasured load before the first pair: freshly loaded code takes three times as long. */
+/** How long to run unmeasured load before the first pair, because freshly loaded code takes three times as long. */
 const warmUpMs = 8_000
 
 /** The sale scenarios that can be measured. */

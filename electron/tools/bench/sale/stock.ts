@@ -12,7 +12,7 @@ export class Stock {
 
   constructor(private readonly bare: BareClient) {}
 
-  /** An order that the terminal sold. */
+  /** Adds an order that the terminal sold. */
   add(order: Txn[]): void {
     this.#made.push({ order, time: 0 })
     if (this.#made.length > keptOrders) this.#made.shift()

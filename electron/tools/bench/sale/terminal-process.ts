@@ -6,7 +6,7 @@ import { closedLoop, type Load } from './closed-loop'
 import { type BenchEvent, type BenchTill, endTill, restock, sendAll, startTill } from './till'
 
 /*
- * A process that runs some of the terminals for `bench sale`, and as many bare clients. The bare clients replay the
+ * A process that runs some of the terminals for `bench sale`, plus one bare client for each. The bare clients replay the
  * terminals' exact transactions in a separate namespace.
  */
 
@@ -48,7 +48,7 @@ interface BenchStartInput {
   /** One id per terminal. */
   ids: string[]
   way: BenchSaleMode
-  /** Whether each bare client has a bare watch, as each terminal has its own. */
+  /** Whether each bare client has a watch, to match the watch that each terminal has. */
   watching: boolean
 }
 
@@ -65,7 +65,7 @@ const tasks = {
     if (options.watching) for (const { bare } of tills) await bare.watch()
   },
 
-  /** Every terminal sells one order after another, at most `ordersAtMost` each. @returns the load and the number sold. */
+  /** Each terminal sells up to `ordersAtMost` orders, one after another. @returns the load and the number sold */
   async sell({ arena, forMs, ordersAtMost }: SellInput): Promise<Load & { sold: number }> {
     const { eventId, revision } = arena
     const done = new Map<BenchTill, Txn[][]>(tills.map(till => [till, []]))

@@ -34,9 +34,8 @@ export interface Terminals extends AsyncDisposable {
 
 export interface TerminalsOptions {
   count: number
-  /** How they sell. */
   way: BenchSaleMode
-  /** Whether each bare client has a bare watch, as each terminal has its own. */
+  /** Whether each bare client has a watch, to match the watch that each terminal has. */
   watching: boolean
 }
 
@@ -101,7 +100,7 @@ async function figuresOf(cluster: TestCluster, work: () => Promise<Load[]>): Pro
   const after = await costsOf(cluster)
   const latencies = loads.flatMap(load => load.latenciesMs)
   return {
-    // Adds up rates, because each process measures a slightly different period.
+    // Add up the rates, because each process measures a slightly different period.
     ordersPerSecond: loads.reduce(
       (sum, { latenciesMs, elapsedMs }) => sum + (latenciesMs.length * 1_000) / elapsedMs,
       0,

@@ -24,7 +24,7 @@ export interface BenchEvent {
   bareRevision: number
 }
 
-/** Orders prepared for each order that the terminal just sold, so that the bare client does not run out. */
+/** How many orders to prepare for each order that the terminal just sold, so that the bare client does not run out. */
 const stockFactor = 5
 
 export async function startTill(
@@ -40,7 +40,7 @@ export async function startTill(
   return { terminal, sent, bare, stock: new Stock(bare) }
 }
 
-/** Prepares the bare client's requests from the orders its terminal `made`, outside the measured time. */
+/** Prepares the bare client's requests from the terminal's orders in `made`. This happens outside the measured time. */
 export function restock(
   { bare, stock }: BenchTill,
   { eventId, bareRevision }: BenchEvent,

@@ -10,11 +10,11 @@ const commitsPerRound = 60
 const warmUps = 3
 
 /**
- * `cli bench slope`: whether a commit gets slower as orders accumulate.
+ * `cli bench slope` tests whether commits get slower as orders accumulate.
  *
- * Uses three clusters that differ only in their number of orders, and measures each in turn while the other two are idle.
- * With one growing cluster, any other change in the minutes between measurements would look like an effect of growth.
- * Three namespaces would share one store, and the store's size is what is being tested.
+ * It uses three clusters that differ only in their number of orders, and measures each in turn while the other two are
+ * idle. With a single growing cluster, any other change between measurements would look like an effect of growth. Three
+ * namespaces would not work either, because they would share one store, and the store's size is what is being tested.
  */
 export async function benchSlope({ flags, values, io }: Invocation): Promise<number> {
   const sold = countOf(values, 'sold', 500_000, 1_000)

@@ -4,7 +4,7 @@ import { logLogSlope } from './log-log'
 /** The p50 of a commit on each cluster, measured back to back for a terminal and for a bare client. */
 export type SlopeRound = { orders: number; oursMs: number; rawMs: number }[]
 
-/** The exponent with which a commit's p50 grows with the number of earlier orders: the median over the rounds. */
+/** The exponent that describes how a commit's p50 grows with the number of existing orders. It is the median of all rounds. */
 export interface Slope {
   slope: number
   interval: [low: number, high: number]

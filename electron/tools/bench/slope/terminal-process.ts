@@ -41,7 +41,7 @@ const tasks = {
     till = await startTill(options, 'T01')
   },
 
-  /** `count` orders, one after another. */
+  /** Commits `count` orders, one after another. */
   async commits({ arena, count }: { arena: BenchEvent; count: number }): Promise<Commits> {
     if (!till) throw new Error('The terminal has not been started')
     await till.terminal.replica.reached(arena.revision)

@@ -7,7 +7,7 @@ import type { StartupTimes } from './report'
 
 const project = join(import.meta.dirname, '..', '..', '..', '..')
 
-/** A running `npm start` without a display, which prints its page's address. */
+/** An instance of `npm start` that runs without a display and prints its page's address. */
 export interface StartedApplication {
   address: string
   /** Stops the application and its cluster. */

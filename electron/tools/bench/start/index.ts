@@ -12,8 +12,8 @@ import { openPage, startCluster } from './bare'
 import { type StartupTimes, startInWords, startResult } from './report'
 
 /**
- * `cli bench start`: the time from a second `npm start` until its counter responds, compared with a bare start of the
- * same cluster and a bare page.
+ * `cli bench start` measures the time from running `npm start` for the second time until the counter responds. The
+ * baseline is a bare start of the same cluster, plus a bare page.
  */
 export async function benchStart({ flags, values, io }: Invocation): Promise<number> {
   const pairs = pairsOf(values)

@@ -2,9 +2,9 @@ import { type BenchPair, compare } from '../measure'
 
 /** The two phases of one start. */
 export interface StartupTimes {
-  /** Ours: until `npm start` prints its address. Raw: until a quorum of bare etcd processes responds. */
+  /** The time until `npm start` prints its address (ours), or until a quorum of bare etcd processes responds (raw). */
   serverMs: number
-  /** From then until a new browser shows a working counter (ours) or a static file (raw). */
+  /** The additional time until a new browser shows a working counter (ours) or a static file (raw). */
   pageMs: number
 }
 

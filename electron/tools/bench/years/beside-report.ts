@@ -1,6 +1,6 @@
 import { percentile } from '../latencies'
 
-/** One run of a task: its duration, and each sale's duration with and without the task running. */
+/** One run of a task. Records the task's duration, and how long sales took with and without the task running. */
 export interface WorkloadRound {
   name: string
   workMs: number

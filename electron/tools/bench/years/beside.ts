@@ -18,7 +18,7 @@ const betweenSalesMs = 400
 /** How long the till sells undisturbed before and after each task. */
 const aloneMs = 15_000
 
-/** Resolves when it is done. */
+/** A task to run alongside the sales. Resolves when the task is done. */
 type BenchWorkload = (terminal: TerminalClient, venue: AgedVenue) => Promise<unknown>
 
 const upkeep =
@@ -121,8 +121,8 @@ export function measureBeside(
 }
 
 /**
- * `cli bench beside`: sale latency during a long-running task in a venue with years of history, compared with just before
- * and after. Requires Linux.
+ * `cli bench beside` measures sale latency during a long-running task in a venue with years of history. The baseline is
+ * the latency just before and after the task. Requires Linux.
  */
 export async function benchBeside({ flags, values, io }: Invocation): Promise<number> {
   const orders = countOf(values, 'sold', 142_000)

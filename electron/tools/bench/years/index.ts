@@ -10,7 +10,7 @@ import { type AgedVenue, fillVenue } from './venues'
 
 const sizes = [50_000, 142_000, 500_000]
 
-/** `cli bench years` compares the start times of a new venue and of venues with years of history, in turn. Requires Linux. */
+/** `cli bench years` compares the startup time of a new venue with that of venues with years of history. Requires Linux. */
 export async function benchYears({ flags, values, io }: Invocation): Promise<number> {
   const most = countOf(values, 'sold', Math.max(...sizes))
   const rounds = countOf(values, 'pairs', 5)

@@ -1,6 +1,6 @@
 import type { AgedStartupFigures } from './start'
 
-/** The starts of one venue, one for each round. */
+/** The startup measurements for one venue, one per round. */
 export interface AgedVenueResult {
   orders: number
   starts: AgedStartupFigures[]

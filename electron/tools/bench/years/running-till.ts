@@ -11,7 +11,7 @@ import { openWindow } from '../../testing/window'
 import { pidsWith } from '../process-costs'
 import type { AgedVenue } from './venues'
 
-/** Starts a venue's built till with its three nodes, runs `work` as its admin, and then stops them all. */
+/** Starts the built till and three nodes for a venue, runs `work` as the admin, and then stops them all. */
 export async function withTill<T>(
   { dataDir, admin }: AgedVenue,
   work: (terminal: TerminalClient, pid: number | undefined) => Promise<T>,

@@ -11,11 +11,11 @@ import { ownBytes, pidsWith } from '../process-costs'
 import { openCounter, withTill } from './running-till'
 import { type AgedVenue, pastSeed } from './venues'
 
-/** One start of a venue. Times are milliseconds, and memory is `RssAnon` in MB just after the sale. */
+/** The figures for one startup. Times are in milliseconds, and memory is `RssAnon` in MB just after the sale. */
 export interface AgedStartupFigures {
   /** From the start of the process until a quorum answers. */
   etcdMs: number
-  /** From then until an admin has signed in and sold a ticket. */
+  /** The additional time until an admin has signed in and sold a ticket. */
   tillMs: number
   /** The largest node's memory. */
   nodeMb: number
@@ -53,8 +53,9 @@ function codeOf({ lines: [line], orderId, terminalId, startedAt }: Order): strin
 }
 
 /**
- * Starts a venue's built till with its three nodes, sells a ticket, and stops it.
- * @param waitsForReports wait for the reporting copy to be built before stopping, so that later starts need not build it
+ * Starts the built till and three nodes for a venue, sells a ticket, and stops them.
+ * @param waitsForReports whether to wait for the reporting copy to be built before stopping, so that later starts do not
+ * have to build it
  */
 export async function startAndSell(venue: AgedVenue, waitsForReports = false): Promise<AgedStartupFigures> {
   const { dataDir, orders } = venue

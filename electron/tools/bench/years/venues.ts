@@ -12,7 +12,7 @@ export interface AgedVenue {
 /** The seed for the historical data. Its tills are named after it. */
 export const pastSeed = 5
 
-/** The size of a five-year-old venue. Other sizes have the same number of events and customers per order. */
+/** The size of a five-year-old venue. Other sizes keep the same ratios of events and customers to orders. */
 const fiveYears = { purchases: 142_000, events: 1_500, users: 10_000 }
 
 const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)

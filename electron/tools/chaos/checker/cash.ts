@@ -2,8 +2,9 @@ import type { ChaosAttempt, HistoryStep } from '../history'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
 /*
- * Tracks cash through the history. Cash that an order takes or refunds in a revision belongs to the tray in its till at
- * that time, and a Z report must expect exactly its tray's total. Postings are not read; the audit checks those.
+ * Tracks cash through the history. Cash that an order takes or refunds belongs to the tray that is in the till at that
+ * revision. The amount that a Z report expects must equal its tray's total. Postings are ignored here, because the audit
+ * checks them.
  */
 
 type CashRecordValue = Record<string, unknown> | undefined
@@ -36,11 +37,11 @@ const paymentsOf = (order: CashRecordValue) => (order?.payments ?? []) as ChaosP
 const violation = (rule: string, about: string): ChaosViolation => ({ rule, counts: 'other', about })
 
 export class Cash {
-  /** The cash added to each shift's tray on top of its float, by shift number. */
+  /** The cash added to each shift's tray on top of its float, keyed by shift number. */
   readonly #inTray = new Map<number, number>()
   /** The hash of each closed shift's Z report. */
   readonly #closed = new Map<number, string>()
-  /** The tray that holds an order's cash while a card payment is pending, by order key. */
+  /** Maps an order's key to the tray that holds its cash while a card payment is pending. */
   readonly #waitsIn = new Map<string, ShiftRef>()
 
   /** `before` and `after` are the store before and after this revision. */
@@ -76,7 +77,8 @@ export class Cash {
     const inTill = before.get(`ledger:${record?.terminalId}`)?.value.shift as ShiftRef
     const tray = this.#trayOf(key, inTill, before.get(key)?.value, order)
     if (cashMinor === 0) return []
-    // A correction moves no cash. It joins its payment's shift, or none if that is closed.
+    // A correction moves no cash. It joins its payment's shift, unless that shift is closed, in which case it has no
+    // shift.
     if (record?.action === 'payment-corrected') {
       const { shift } = (order?.steps as { shift: ShiftRef }[] | undefined)?.at(-1) ?? {}
       return this.#add(shift, cashMinor, key)

@@ -44,7 +44,7 @@ const order = (orderId: string, slots: number[], more: object = {}) =>
   })
 const sold = (slot: number, orderId: string) => put(claimKey(slot), { state: 'sale', orderId })
 
-/** Revisions from 2 on, a tenth of a second apart. */
+/** Builds consecutive revisions, starting at 2 and a tenth of a second apart. */
 const steps = (...revisions: HistoryWrite[][]): HistoryStep[] =>
   revisions.map((changes, n) => ({ revision: n + 2, at: 1_000 + 100 * n, changes }))
 

@@ -2,7 +2,10 @@ import type { HistoryStep } from '../history'
 import { livePlaces } from './orders'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
-/* A voucher or gift card must change in the same revision and by the same amount as the orders that sell, spend or refund it. */
+/*
+ * When an order sells, spends or refunds a voucher or gift card, the code's balance must change by the same amount in the
+ * same revision.
+ */
 
 type CodeRecordValue = Record<string, unknown> | undefined
 type CodeBalances = Map<string, number>
@@ -14,7 +17,7 @@ function add(sums: CodeBalances, key: string, by: number): void {
   sums.set(key, (sums.get(key) ?? 0) + by)
 }
 
-/** Adds an order's use of each code to `sums`, times `sign`: one use of a voucher, or an amount of a gift card. */
+/** Adds an order's use of each code to `sums`, multiplied by `sign`. Vouchers count in uses, and gift cards in money. */
 function addTaken(sums: CodeBalances, value: CodeRecordValue, sign: 1 | -1): void {
   if (livePlaces(value).length > 0)
     for (const { code } of listOf(value, 'discounts')) if (code) add(sums, `voucher:${code}`, sign)

@@ -9,25 +9,25 @@ export interface Effect {
 
 /** The creation of a basket. */
 export interface BasketOpening extends Effect {
-  /** Its lease was shared with another basket at the time, so it could not be revoked. */
+  /** Whether the lease was shared with another basket at the time, and so could not be revoked. */
   leaseIsShared: boolean
 }
 
-/** The writes that took effect, by the ids that the attempts use. */
+/** The writes that took effect, keyed by the ids that the attempts use. */
 export interface Effects {
-  /** Each time an order was created, by its id. */
+  /** The writes that created an order, keyed by order id. */
   made: Map<string, Effect[]>
-  /** Each time an operation was written into an order, by order and operation. */
+  /** The writes that added an operation to an order, keyed by order and operation. */
   changed: Map<string, Effect[]>
-  /** Each time the audit trail recorded a step, by its id. */
+  /** The writes that recorded a step in the audit trail, keyed by step id. */
   administered: Map<string, Effect[]>
-  /** Each time a step's key was written, by its id. */
+  /** The writes to a step's own key, keyed by step id. */
   keyed: Map<string, Effect[]>
-  /** Each time a user was created, by username. */
+  /** The writes that created a user, keyed by username. */
   people: Map<string, Effect[]>
   opened: Map<string, BasketOpening[]>
   closed: Map<string, Effect[]>
-  /** Each time a step's mark was written to a basket, by basket and mark. */
+  /** The writes that put a step's mark on a basket, keyed by basket and mark. */
   stepped: Map<string, Effect[]>
 }
 

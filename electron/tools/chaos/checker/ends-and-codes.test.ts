@@ -6,7 +6,7 @@ import { Ends } from './ends'
 import { planViolations } from './plans'
 import { applied, type ChaosKeyspace, type ChaosViolation } from './world'
 
-/* Tests the checks of expiry, vouchers, gift cards and moves to another plan on small made-up histories. */
+/* Uses small made-up histories to test the checks for expiry, vouchers, gift cards and moves to another plan. */
 
 const put = (key: string, value: object): HistoryWrite => ({
   key,

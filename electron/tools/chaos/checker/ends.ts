@@ -12,9 +12,9 @@ function endOf({ value }: ChaosRecord): number | undefined {
 }
 
 /**
- * Checks that a reservation or timed block expires only after its deadline has passed on every clock. That means the
- * releasing terminal's clock and, at some revision since the deadline was set, the last heartbeats of all terminals that
- * were running then.
+ * Checks that a reservation or timed block expires only after its deadline has passed on every clock. The deadline must
+ * have passed on the releasing terminal's clock. At some revision since the deadline was set, it must also have passed
+ * according to the last heartbeat of every running terminal.
  */
 export class Ends {
   readonly #ends = new Map<string, { at: number; over: boolean }>()

@@ -12,7 +12,7 @@ const passagesAt = (world: ChaosKeyspace, key: string) =>
 const notIn = (others: ChaosPassage[]) => (one: ChaosPassage) =>
   others.every(({ scanId }) => scanId !== one.scanId)
 
-/** An entry is append-only. No one exits in a chaos test, so a second admission needs an override or an offline door. */
+/** Entries are append-only. Nobody leaves during a chaos test, so a second admission needs an override or an offline door. */
 export function entryViolations(
   { revision, changes }: HistoryStep,
   before: ChaosKeyspace,

@@ -82,7 +82,7 @@ export function check(history: ChaosHistory): ChaosVerdict {
 }
 
 /**
- * Every observed revision was confirmed, so the store must not forget it. A forgotten sale counts as lost if it was
+ * Every observed revision was confirmed, so the store must keep it. A sale that disappears counts as lost if it was
  * acknowledged to a till.
  */
 function forgottenViolations({ forgotten }: ChaosHistory): ChaosViolation[] {

@@ -1,7 +1,7 @@
 import type { HistoryStep } from '../history'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from './world'
 
-/** Checks that a place taken from a block stays linked to that block, and cannot be claimed while it is returning to it. */
+/** Checks that a place taken from a block stays linked to the block, and cannot be claimed while it is being returned. */
 export function lentViolations(
   { revision, changes }: HistoryStep,
   before: ChaosKeyspace,

@@ -2,10 +2,10 @@ import type { HistoryStep } from '../history'
 import { operationsOf } from './effects'
 import { type ChaosKeyspace, type ChaosViolation, claimOf, isKind, linesOf, type PlaceRef } from './world'
 
-/** The statuses in which an order has places. */
+/** The statuses in which an order holds places. */
 const withPlaces = new Set(['sold', 'reserved', 'paying'])
 
-/** The statuses that may follow each status. */
+/** The allowed transitions from each status. */
 const steps: Record<string, readonly string[]> = {
   // A reservation returns to `reserved` if its card was not charged.
   paying: ['paying', 'sold', 'released', 'reserved'],
@@ -27,7 +27,7 @@ export function livePlaces(value: Record<string, unknown> | undefined): string[]
   return live
 }
 
-/** Tracks which order has each place, from the orders alone and ignoring the claims. */
+/** Tracks which order has each place, using only the orders and ignoring the claims. */
 export class Places {
   readonly #orders = new Map<string, string>()
 

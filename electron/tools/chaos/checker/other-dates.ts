@@ -19,7 +19,7 @@ export function postponementViolations(
   })
 }
 
-/** In the end, at most one order may replace the tickets that a step removed, and every successful attempt must return it. */
+/** Checks that at most one order replaces the tickets that a step removed, and that every successful attempt returns it. */
 export function rebookingViolations(
   attempts: readonly ChaosAttempt[],
   world: ChaosKeyspace,

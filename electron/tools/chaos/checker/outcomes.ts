@@ -3,11 +3,12 @@ import { changeOf, type Effect, type Effects, stepOf } from './effects'
 import type { ChaosViolation } from './world'
 
 /*
- * Compares reported outcomes with the store: an acknowledged success must have taken effect once, a definite failure
- * never, and anything else at most once. Attempts at the same operation are judged together, using the last result.
+ * Compares reported outcomes with the store. An acknowledged success must have taken effect exactly once, and a definite
+ * failure must not have taken effect. Any other outcome can have taken effect at most once. Attempts at the same
+ * operation are judged together, using the last result.
  */
 
-/** The attempts at one operation, and each time it took effect. */
+/** The attempts at one operation, and the writes in which it took effect. */
 interface AttemptGroup {
   id: string
   attempts: ChaosAttempt[]
@@ -17,7 +18,7 @@ interface AttemptGroup {
 /** An acknowledged success, with the revision at which it took effect. */
 export interface Acknowledged {
   attempt: ChaosAttempt
-  /** When it was first attempted. */
+  /** When the operation was first attempted. */
   startedAt: number
   endedAt: number
   revision: number
@@ -55,8 +56,8 @@ export function judgeOutcomes(
 }
 
 /**
- * Dropping a place that has already been freed succeeds without a write, and returns the mark of an earlier change. A
- * drop generates its own mark, so a mark that existed before the drop began is not its own.
+ * Dropping a place that has already been freed succeeds without a write, and returns the mark of an earlier change. Every
+ * drop generates a new mark, so a mark that existed before the drop began must belong to another change.
  */
 function isEarlierMark(
   { attempt, startedAt, revision }: Acknowledged,
@@ -68,7 +69,7 @@ function isEarlierMark(
 
 const isOk = ({ outcome }: ChaosAttempt) => outcome === 'ok'
 
-/** A recovered operation began before the restart. Any terminal may have completed it at any time since. */
+/** A recovered operation began before the restart. Any terminal may have completed it at any time since then. */
 const askedAt = ({ operation, startedAt }: ChaosAttempt) =>
   operation === 'recover' ? Number.NEGATIVE_INFINITY : startedAt
 
@@ -107,7 +108,8 @@ function mattersOf(attempts: readonly ChaosAttempt[], effects: Effects): Attempt
 
 /**
  * A terminal resends an unanswered request to open a basket, and the late copy may reopen the basket after it has ended.
- * That basket's lease is no longer used or renewed, so it takes no seat from anyone and must be gone at the end.
+ * The reopened basket's lease is no longer used or renewed, so the basket takes no seat from anyone and must be gone by
+ * the end of the run.
  */
 function openedBy(effects: Effects, basketId: string): readonly Effect[] {
   const opened = effects.opened.get(basketId) ?? []
@@ -115,7 +117,7 @@ function openedBy(effects: Effects, basketId: string): readonly Effect[] {
   return closed.length >= opened.length ? opened.slice(0, 1) : opened
 }
 
-/** A basket may close once for each time it was opened. */
+/** A basket can close once for each time that it was opened. */
 function closedBy(effects: Effects, basketId: string): readonly Effect[] {
   const opened = effects.opened.get(basketId) ?? []
   const closed = effects.closed.get(basketId) ?? []
@@ -123,8 +125,9 @@ function closedBy(effects: Effects, basketId: string): readonly Effect[] {
 }
 
 /**
- * Checks that a basket stays closed once its release is acknowledged: if a copy of its opening may still arrive, the
- * terminal revokes the lease first. The exception is a lease with other customers' baskets, which stays until they end.
+ * Checks that a basket stays closed once its release is acknowledged. If a request to open it may still arrive, the
+ * terminal revokes the lease first. The exception is a lease shared with other customers' baskets, which is kept until
+ * those baskets end.
  */
 function reopened(
   attempts: readonly ChaosAttempt[],
@@ -158,14 +161,14 @@ function violationOf({ id, attempts, effects }: AttemptGroup): ChaosViolation | 
   const [effect] = effects
   if (!effect)
     return attempts.some(isOk) ? { rule: 'acknowledged-and-lost', counts: 'lost', about } : undefined
-  // After a refused release the basket may still end: at its deadline, or by a supervisor. A deleted key does not
-  // record who deleted it.
+  // After a refused release, the basket can still expire or be ended by a supervisor. A deleted key does not record who
+  // deleted it.
   if (attempts.some(({ subject }) => subject.does === 'close-basket')) return undefined
   const last = lastWord(attempts)
   return last?.outcome === 'refused' ? { rule: 'told-no-and-done', counts: 'duplicated', about } : undefined
 }
 
-/** The last attempt with a definite outcome; undefined if an attempt of unknown outcome overlaps or follows it. */
+/** The last attempt with a definite outcome. Undefined if an attempt with an unknown outcome overlaps or follows it. */
 function lastWord(attempts: readonly ChaosAttempt[]): ChaosAttempt | undefined {
   const definite = attempts.filter(({ outcome }) => outcome === 'ok' || outcome === 'refused')
   const last = definite.reduce<ChaosAttempt | undefined>(

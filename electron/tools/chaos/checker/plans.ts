@@ -3,8 +3,8 @@ import { livePlaces } from './orders'
 import { type ChaosKeyspace, type ChaosViolation, isKind, isMovedIn } from './world'
 
 /*
- * Checks moves to another plan: each order keeps the same number of places, no seat missing from the plan is claimed, and
- * no order is left on such a seat once the move is complete.
+ * Checks moves to another plan. Each order must keep the same number of places. A seat that is missing from the plan must
+ * not be claimed, and no order can be left on such a seat once the move is complete.
  */
 
 /** `before` and `after` are the store before and after this revision. */

@@ -6,7 +6,7 @@ import { type ChaosKeyspace, type ChaosRecord, type ChaosViolation, claimOf, isK
  * a revision that also writes or deletes the old owner's basket or order.
  */
 
-/** The states that may follow each state of a slot. */
+/** The allowed transitions from each slot state. */
 const steps: Record<string, readonly string[]> = {
   free: ['hold', 'reservation', 'sale', 'block', 'kept'],
   hold: ['free', 'hold', 'reservation', 'sale', 'block'],
@@ -79,7 +79,7 @@ export function slotViolations(
   return violations
 }
 
-/** Checks that a basket and its claims share one lease, and that a place removed from it leaves no hold behind. */
+/** Checks that a basket and its claims share one lease, and that removing a place from the basket leaves no hold behind. */
 function basketViolations(
   revision: number,
   key: string,

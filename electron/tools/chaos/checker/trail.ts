@@ -1,9 +1,9 @@
 import type { ChaosAttempt, ChaosHistory, HistoryWrite, Subject } from '../history'
 import { isKind, linesOf, parsed } from './world'
 
-/** The most lines printed for one violation. */
+/** The maximum number of lines printed for one violation. */
 const linesAtMost = 60
-/** Generated ids: of baskets, orders and operations. */
+/** Matches the generated ids of baskets, orders and operations. */
 const drawnId = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
 const attemptId = /[\w.]*\w/g
 const namedKey =

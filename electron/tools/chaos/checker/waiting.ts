@@ -3,7 +3,7 @@ import { type ChaosKeyspace, type ChaosViolation, claimOf, isKind } from './worl
 
 /**
  * Checks that each entry gets one offer, in order, and that other sales leave enough places for those waiting. In a chaos
- * test, a single one-area event has a list, and each entry is for one place.
+ * test, only one event has a waiting list. That event has a single area, and each entry is for one place.
  */
 export class WaitingLine {
   /** The keys of the entries without an offer, in the order in which they were written. */

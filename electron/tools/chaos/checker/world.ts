@@ -5,11 +5,11 @@ export interface ChaosViolation {
   rule: string
   /** `other` means that a design rule was broken, whether or not users would notice. */
   counts: 'oversold' | 'lost' | 'duplicated' | 'other'
-  /** The revision at which it happened, if any. */
+  /** The revision at which the violation happened, if any. */
   revision?: number
-  /** The keys or attempts it is about, and what was found. */
+  /** The keys or attempts involved, and what was found. */
   about: string
-  /** The writes to those keys and the attempts that involve them, in order. */
+  /** The writes and attempts that involve the keys in `about`, in order. */
   trail?: string[]
 }
 

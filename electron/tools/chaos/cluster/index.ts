@@ -11,7 +11,7 @@ import { startProcess } from '../../bench/processes'
 import { quietLog } from '../../testing/log'
 import type { NodeAddress, NodeTasks } from './nodes-process'
 
-/** How long a new node may take to catch up before it votes. */
+/** The time allowed for a new node to catch up before it votes. */
 const catchUpMs = 60_000
 
 /** A cluster that the chaos test can freely disrupt. */
@@ -23,15 +23,15 @@ export interface ChaosCluster extends AsyncDisposable {
   readonly direct: Connection
   kill(node: NodeAddress): Promise<void>
   /**
-   * Of these nodes, starts the ones that the application would start, given the current state of the disks.
-   * @returns the nodes left out, which is all of them if a person has to decide
+   * Starts whichever of these nodes the application would start, given the current state of the disks.
+   * @returns the nodes that were not started. If a person has to decide, this is all of them.
    */
   revive(...nodes: readonly NodeAddress[]): Promise<NodeAddress[]>
   /** Starts the stopped cluster as if a person had chosen this node's data. @returns the nodes left out */
   goOnWith(node: NodeAddress): Promise<NodeAddress[]>
-  /** The node with the most advanced log. Call it while no node runs. */
+  /** The node with the most advanced log. Call this only while all nodes are stopped. */
   knowsMost(): Promise<NodeAddress>
-  /** Records each node's progress, as the application does every minute, and that this node votes. */
+  /** Records each node's progress, as the application does every minute. Also records that this node is a voter. */
   note(node: NodeAddress): Promise<void>
   freeze(node: NodeAddress): Promise<void>
   thaw(node: NodeAddress): Promise<void>

@@ -17,9 +17,9 @@ import { patiently } from '../patiently'
 import { type NodeStartOptions, type StartRule, theRule, whoBegins } from './start-rule'
 
 /*
- * The parent process of the chaos test's etcd nodes. The embedded cluster's supervisor restarts a dead node immediately;
- * here the chaos test decides when. The embedded cluster's own rule and notes still determine which nodes start, and how.
- * The nodes exit with this process, which exits with the chaos test.
+ * The parent process of the chaos test's etcd nodes. The embedded cluster's supervisor restarts a dead node immediately,
+ * but here the chaos test decides when to restart it. The embedded cluster's own start rule and notes still determine
+ * which nodes start, and how. The nodes exit with this process, which exits with the chaos test.
  */
 
 /** A node's address. Its name is stable, but its process and data are not. */
@@ -108,9 +108,9 @@ const tasks = {
   },
 
   /**
-   * Of these nodes, starts the ones that the rule allows, given the current state of the disks.
+   * Starts whichever of these nodes the rule allows, given the current state of the disks.
    * @param goOnWith the node whose data a person chose to continue with
-   * @returns the names of the nodes left out, which is all of them if a person has to decide
+   * @returns the names of the nodes that were not started. If a person has to decide, this is all of them.
    */
   async start({
     names,
@@ -140,7 +140,7 @@ const tasks = {
     )
   },
 
-  /** Records each node's progress, as the application does every minute, and that this node votes. */
+  /** Records each node's progress, as the application does every minute. Also records that this node is a voter. */
   note: ({ name }: { name: string }) => noted.counts(name),
 }
 

@@ -7,16 +7,16 @@ export interface NodeStartOptions extends Starting {
   flags?: readonly string[]
 }
 
-/** Which nodes start after all were down. */
+/** Determines which nodes start after the whole cluster has been down. */
 export interface StartRule {
   whoStarts(found: readonly FoundNode[], usedBefore: boolean): NodeStartOptions[]
-  /** The nodes to start after a person chose to continue with one node's data. */
+  /** The nodes to start after a person has chosen to continue with one node's data. */
   goingOnWith(...decided: Parameters<typeof goingOnWith>): NodeStartOptions[]
 }
 
 /**
- * The node starts with just enough empty nodes to form a majority, so only it can be elected. Its whole log therefore
- * survives, as in the product's rescue, and the cluster keeps its revisions for the checker.
+ * Starts the chosen node with just enough empty nodes to form a majority, so that no other node can be elected. Its whole
+ * log therefore survives, as in the product's own rescue procedure, and the cluster keeps its revisions for the checker.
  */
 function goingOnWith(name: string, nodes: readonly LocalNodeConfig[]): Starting[] {
   const [own, others] = [nodes.filter(node => node.name === name), nodes.filter(node => node.name !== name)]
@@ -30,7 +30,7 @@ function goingOnWith(name: string, nodes: readonly LocalNodeConfig[]): Starting[
 /** The embedded cluster's real rule for which nodes start. */
 export const theRule: StartRule = { whoStarts, goingOnWith }
 
-/** @returns no nodes if a person has to decide */
+/** @returns an empty list if a person has to decide */
 export function whoBegins(
   rule: StartRule,
   found: readonly FoundNode[],

@@ -12,8 +12,8 @@ export interface ComputerFaultContext {
 }
 
 /**
- * Injects the fault, then makes the repairs that a person would. @returns the milliseconds until every computer that
- * should be selling had made a sale
+ * Injects the fault, then makes the repairs that a person would make.
+ * @returns how many milliseconds passed until every computer that should be selling had made a sale
  */
 type ComputerFault = (stage: ComputerFaultContext) => Promise<number>
 

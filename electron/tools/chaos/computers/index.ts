@@ -22,7 +22,7 @@ interface ComputerChaosOptions {
 
 const betweenSalesMs = 100
 
-/** Builds a three-computer venue while selling, then makes whole computers and their links fail. */
+/** Builds a three-computer venue while sales continue, then injects failures into whole computers and their connections. */
 export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: ComputerChaosOptions) {
   await ensureBuilt()
   using site = new Site()
@@ -110,7 +110,7 @@ function calmStage(all: Computer[], random: Random): Promise<ComputerFaultContex
   })
 }
 
-/** The median time of a sale at the leader's own node, and at the same node through two node agents. */
+/** The median time of a sale, both directly at the leader's node and at the same node through two node agents. */
 async function salesInTurns({ leader, follower }: ComputerFaultContext) {
   const pairs: number[][] = []
   const timed = async (one: Computer, at = performance.now()) => one.sell().then(() => performance.now() - at)

@@ -13,12 +13,12 @@ const lateMs = 4_000
 /** A node that is unresponsive for this long is replaced. */
 const silentMs = 10_000
 
-/** The nodes' roles at the time of a power cut. Only `whole` and `spoiled` have the latest sales. */
+/** The nodes' roles at the time of a power cut. Only the nodes in `whole` and `spoiled` have the latest sales. */
 interface NodesByDiskState {
   whole: NodeAddress
   /** The nodes with damaged disks: as many as the cluster can tolerate losing. */
   spoiled: readonly NodeAddress[]
-  /** The same number of nodes, which hang during the latest sales. */
+  /** As many nodes as in `spoiled`. These nodes hang during the latest sales. */
   behind: readonly NodeAddress[]
 }
 
@@ -39,8 +39,8 @@ const wipe = ({ dataPath }: NodeAddress) => rm(dataPath, { recursive: true, forc
 const copyPath = ({ dataPath }: NodeAddress) => `${dataPath}.copy`
 
 /**
- * Replaces the nodes that were left out and, as an admin would, any node that stays unresponsive. The node with the
- * latest sales stays unresponsive if the others continued without those sales.
+ * Replaces the nodes that were not started. Like an admin, it also replaces any node that stays unresponsive. This
+ * happens to the node with the latest sales if the others have continued without those sales.
  */
 async function comeBack(arena: ChaosEnvironment, leftOut: readonly NodeAddress[]): Promise<void> {
   const { cluster } = arena
@@ -50,7 +50,8 @@ async function comeBack(arena: ChaosEnvironment, leftOut: readonly NodeAddress[]
   await replace(leftOut)
   await cluster.whole(silentMs).catch(async () => replace(await cluster.silent()))
   await cluster.whole()
-  // A new member replays the whole log, including writes that once filled the store, and then reports being full.
+  // A new member replays the whole log, including the writes that filled the store earlier, and then reports that it is
+  // full.
   await makeRoom(arena)
 }
 
@@ -119,7 +120,7 @@ export const diskFaults: readonly ChaosFault[] = [
     },
   },
   {
-    // No node starts automatically in this case, so a person continues with the surviving one.
+    // No node starts automatically in this case, so a person chooses to continue with the surviving node.
     name: 'all disks lost but one',
     async run(arena) {
       const { cluster, observer, strike } = arena

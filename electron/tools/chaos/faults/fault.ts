@@ -9,7 +9,7 @@ export interface ChaosEnvironment {
   terminals: readonly ChaosTerminal[]
   observer: Observer
   random: Random
-  /** Records that the fault takes effect now; everything before is preparation. */
+  /** Records that the fault takes effect now. Everything before this call is preparation. */
   strike(): void
 }
 

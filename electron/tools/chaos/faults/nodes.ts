@@ -51,7 +51,7 @@ export const nodeFaults: readonly ChaosFault[] = [
     run: async arena => freezeAndThaw(arena, [await theLeader(arena)], 1_500 + arena.random.below(2_000)),
   },
   {
-    // Lasts longer than a terminal retries, so cashiers are told that the outcome is unknown.
+    // This lasts longer than a terminal keeps retrying, so cashiers are told that the outcome is unknown.
     name: 'quorum frozen',
     run: arena => freezeAndThaw(arena, majority(arena), 9_500 + arena.random.below(1_000)),
   },

@@ -6,7 +6,7 @@ import type { ChaosEnvironment } from './fault'
 const answerMs = 5_000
 export const junkKey = 'campaign-junk'
 
-/** A bare client, for what the application never does to a cluster. */
+/** Provides a bare client for operations that the application never performs on a cluster. */
 export async function withAdmin<T>(endpoint: string, work: (admin: Etcd3) => Promise<T>): Promise<T> {
   const admin = new Etcd3({
     hosts: endpoint,
@@ -19,7 +19,7 @@ export async function withAdmin<T>(endpoint: string, work: (admin: Etcd3) => Pro
   }
 }
 
-/** Drops every revision but the newest, after the observer has them. */
+/** Drops every revision except the newest, once the observer has seen them all. */
 export async function compactNow({ cluster, observer }: ChaosEnvironment): Promise<void> {
   await patiently(async () => {
     const { revision } = await cluster.direct.range('', '\0', { limit: 1 })
@@ -31,8 +31,9 @@ export async function compactNow({ cluster, observer }: ChaosEnvironment): Promi
 }
 
 /**
- * Frees space on every member. Each member raises its own alarm when it applies the write that filled it. So the
- * cluster has room only once every member has dropped the compacted data, which happens after the compaction returns.
+ * Frees space on every member. Each member raises its own alarm when it applies the write that fills its store. The
+ * cluster therefore has room only once every member has dropped the compacted data, which happens after the compaction
+ * call returns.
  */
 export async function makeRoom(arena: ChaosEnvironment): Promise<void> {
   const { cluster } = arena

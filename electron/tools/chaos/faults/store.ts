@@ -8,7 +8,7 @@ const junkBytes = 1_000_000
 /** Faults in the store. */
 export const storeFaults: readonly ChaosFault[] = [
   {
-    // Compacts while every till's watch is disconnected, so the revisions it missed are gone when it reconnects.
+    // Compacts while every till's watch is disconnected, so the missed revisions are gone when the watches reconnect.
     name: 'compacted past every cursor',
     async run(arena) {
       const { cluster, terminals, strike, random } = arena

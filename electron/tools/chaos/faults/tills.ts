@@ -75,7 +75,7 @@ export const tillFaults: readonly ChaosFault[] = [
     },
   },
   {
-    // They restart before anything they sent has arrived.
+    // The terminals restart before anything that they sent has arrived.
     name: 'terminals killed in silence',
     async run(arena) {
       const tills = some(arena)
@@ -100,7 +100,7 @@ export const tillFaults: readonly ChaosFault[] = [
     // Revoking a lease acts like its expiry: etcd deletes its keys at one revision in both cases.
     name: 'lease ended',
     async run({ cluster, strike, random }) {
-      // Retries, because there may be no quorum just now.
+      // Retry, because there may be no quorum at the moment.
       const { kvs } = await patiently(() => cluster.direct.range('basket:', 'basket;'))
       const leases = [...new Set(kvs.flatMap(({ leaseId }) => leaseId ?? []))]
       strike()

@@ -5,7 +5,7 @@ import type { Mutant } from './mutant'
 /** A time after every expiry. */
 const late = '9999-12-31T23:59:59.000Z'
 
-/** Sets a heartbeat's clock to `late`, so that it never delays an expiry. Nothing else reads that clock. */
+/** Sets a heartbeat's clock to `late`, so that the heartbeat never delays an expiry. Nothing else reads that clock. */
 const unheeded = (kv: KeyValue): KeyValue =>
   kv.key.startsWith('presence:')
     ? { ...kv, value: JSON.stringify({ ...JSON.parse(kv.value), clock: late }) }

@@ -18,8 +18,8 @@ export type Hunting = Partial<
 
 /**
  * Delayed copies of a sale cannot succeed once its terminal makes another sale. Each terminal therefore has one slow
- * cashier, who sells uncontested places without a hold (which would expire before the copies arrive) and then queries the
- * outcome.
+ * cashier, who sells uncontested places and then queries the outcome. The cashier does not use a hold, because it would
+ * expire before the copies arrive.
  */
 export const quietTills: Hunting = {
   faults: ['long silence'],
@@ -48,8 +48,8 @@ export const crossedTills: Hunting = {
 }
 
 /**
- * Tills hold the same few seats and release them immediately, so a resent hold finds a seat taken, and the original
- * request arrives once it is available again.
+ * Tills hold the same few seats and release them immediately. A resent hold then finds a seat taken, and the original
+ * request arrives after the seat has become available again.
  */
 export const contestedSeats: Hunting = {
   faults: ['messages late'],
@@ -60,7 +60,7 @@ export const contestedSeats: Hunting = {
   leastMs: 15_000,
 }
 
-/** Tills with stale reads block, hold and release the same few seats. */
+/** Tills block, hold and release the same few seats while their reads are stale. */
 export const houseSeats: Hunting = {
   faults: ['answers delayed'],
   operations: ['block', 'block a basket', 'unblock', 'unblock into a basket', 'let go'],
@@ -135,7 +135,7 @@ export const closingTills: Hunting = {
 /** Tills sell continuously, so any data lost in a restart includes sales. */
 const busyTills: Hunting = { thinkMs: 50, orders: 0, leastMs: 10_000 }
 
-/** The latest sales were stored on only two nodes: one starts late, and the other has lost them. */
+/** The latest sales were stored on only two nodes. One of the nodes starts late, and the other has lost those sales. */
 export const lostDisk: Hunting = { ...busyTills, faults: ['power cut and a disk lost'] }
 export const olderCopy: Hunting = { ...busyTills, faults: ['power cut and an older copy'] }
 /** The latest sales survive on only one node. */

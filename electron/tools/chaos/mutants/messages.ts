@@ -31,7 +31,7 @@ export const isTombstone = ({ success }: Txn): boolean =>
   success[0]?.op === 'put' &&
   success[0].value.includes('"abandoned"')
 
-/** Removes the operations that write keys of this kind, also in nested transactions. */
+/** Removes the operations that write keys of this kind, including those in nested transactions. */
 function without(kind: string, ops: readonly Op[]): Op[] {
   return ops
     .filter(op => !('key' in op && op.op !== 'get' && op.key.startsWith(`${kind}:`)))
@@ -51,7 +51,7 @@ function ledgerApart(connection: Connection): Connection['txn'] {
   }
 }
 
-/** Writes several claims one after another, and their basket last. */
+/** Writes several claims one at a time, and then writes their basket. */
 function looseSteps(connection: Connection): Connection['txn'] {
   return async (txn, options) => {
     const claims = txn.success.filter(op => op.op === 'put' && op.key.startsWith('claim:'))

@@ -38,7 +38,7 @@ function codeUsed(stage: RestoreTestContext): () => boolean {
   return () => kinds.some(isWritten => isWritten())
 }
 
-/** Runs one selling period. It ends on progress rather than elapsed time, so it merely takes longer on a busy machine. */
+/** Runs one selling period. It ends after enough progress, not after a set time, so a busy machine just takes longer. */
 export const sell = (stage: RestoreTestContext, more: CoverageGoals = {}) =>
   stage.until({
     'enough orders': grows(
@@ -58,7 +58,7 @@ async function switchOn(till: RestoreTestTill): Promise<void> {
 
 export const leftAlone = 'all tills but one killed'
 
-/** Each kind of restore starts once the backup is old enough and ends after the tills have made more sales. */
+/** The scenario for each kind of restore. It starts once the backup is old enough, and ends after more sales are made. */
 export const courses: Record<Restore, (stage: RestoreTestContext) => Promise<void>> = {
   async 'all tills on'(stage) {
     const { cluster, tills, shop, strike, until } = stage

@@ -7,7 +7,7 @@ export interface Age {
   after: Restore | undefined
   /** The first step contains all the keys that the cluster started with. */
   steps: HistoryStep[]
-  /** The time at which its nodes had stopped (`bench/clock`). */
+  /** The time by which the epoch's nodes had stopped (see `bench/clock`). */
   endedAt: number
 }
 
@@ -32,7 +32,7 @@ export interface RestoreHistory {
   /** The number of times the API accepted a revoked key. */
   servedRevoked: number
   mails: readonly ChaosMail[]
-  /** The times at which all tills were killed except the one that is offline for the next restore. */
+  /** The times at which every till was killed, except the one that will be offline during the next restore. */
   leftAloneAt: readonly number[]
   /** The final contents of each till's journals. */
   journals: ReadonlyMap<string, string>

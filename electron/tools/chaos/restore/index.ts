@@ -83,7 +83,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
   tell('backup taken')
   await first.ask('revokeKey', former.key.keyId)
   const isSettled = grows(() => stored(stage, 'settlement').length)
-  // Stop selling first, because a settlement rarely succeeds while its performance is being sold.
+  // Stop selling first, because a settlement rarely succeeds while tickets for its performance are being sold.
   await Promise.all(tills.map(till => till.ask('stop', undefined)))
   await first.ask('settle', undefined)
   await Promise.all(tills.map(till => till.ask('sell', undefined)))

@@ -5,7 +5,7 @@ import { keyIn } from '../../../services/mail'
 import { sharedNow } from '../../bench/clock'
 import type { ChaosMail } from './history'
 
-/** Accepts and identifies all email on loopback. Unlike the Exim server used in other tests, it needs no installation. */
+/** A loopback mail server that accepts and identifies all email. Unlike Exim, which other tests use, it needs no installation. */
 export async function startMailSink() {
   const mails: ChaosMail[] = []
   const server = createServer(socket => {

@@ -9,7 +9,7 @@ import type { ChaosOperation } from '../till/operations/operation'
 import { aSale, hasSold } from '../till/operations/steps'
 import { manager } from '../till/window'
 
-/** The minimum number of customers to keep. Erasures pick from this many of the oldest, because those are in the backup. */
+/** The minimum number of customers to keep. Erasures choose among this many of the oldest customers, who are in the backup. */
 export const fewCustomers = 3
 
 /** @throws Refusal if the reports are not ready, or if there is a concurrent sale for one of the performances */
@@ -64,7 +64,7 @@ export const operationsOf = ({
   {
     name: 'settle a performance',
     weight: 2,
-    // Only one till settles, because each till that does so runs a reporting process.
+    // Only one till runs settlements, because each till that does so needs a reporting process.
     can: window => window.terminal.id === 'T01' && hasSold(window),
     async run(window) {
       const { currency, lines } = aSale(window).order

@@ -6,7 +6,10 @@ import type { TestTerminal } from '../../testing/terminal'
 
 export type ChaosDoor = Awaited<ReturnType<typeof openChaosDoor>>
 
-/** A terminal's door, whose scans survive a kill. The events are a week away, so the ushers fill the door list themselves. */
+/**
+ * A terminal's door, whose scans survive if the terminal is killed. The events are a week away, so the ushers fill the
+ * door list themselves.
+ */
 export async function openChaosDoor(terminal: TestTerminal) {
   const door = await openDoor(terminal)
   const link = createLink(terminal, door)

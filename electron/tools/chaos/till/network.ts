@@ -5,9 +5,9 @@ import { tell } from '../../bench/processes'
 /**
  * Network faults that affect whole messages, whereas the proxies affect bytes.
  * - `lose-answers`: some messages are executed but get no response.
- * - `deliver-late`: some arrive after the sender has given up or even crashed.
- * - `hush`: none gets a response, and all arrive after a killed sender has had time to restart.
- * - `silence`: none gets a response, and all arrive after the sender has stopped waiting.
+ * - `deliver-late`: some messages arrive after the sender has given up or even crashed.
+ * - `hush`: no message gets a response, and they all arrive after a killed sender has had time to restart.
+ * - `silence`: no message gets a response, and they all arrive after the sender has stopped waiting.
  */
 export type Weather = 'fair' | 'lose-answers' | 'deliver-late' | 'hush' | 'silence'
 

@@ -25,7 +25,7 @@ export async function tendersFor(
   return [{ method: 'gift', amountMinor, code }, ...(rest > 0 ? cash(rest) : [])]
 }
 
-/** Like `tendersFor` with cards instead of cash: one card, or two that pay half each. */
+/** Like `tendersFor`, but with cards instead of cash. Uses either one card, or two cards that each pay half. */
 export async function cardsFor(window: ChaosWindow, dueMinor: number): Promise<ChaosTender[]> {
   const card = (amountMinor: number): ChaosTender => ({ method: 'card', amountMinor })
   return (await tendersFor(window, dueMinor)).flatMap(tender => {

@@ -38,7 +38,7 @@ export interface ChaosStartInput {
   /** A window's mean pause between operations. */
   thinkMs: number
   holdTtlMs: number
-  /** How far its clock is ahead of the correct time. */
+  /** How far the terminal's clock is ahead of the correct time. */
   clockAheadMs: number
   mutant: string | undefined
   /** Limits the run to the operations with these names. Default: all. */
@@ -58,7 +58,7 @@ const clockOf = ({ clockAheadMs }: ChaosStartInput): Clock => ({
   now: () => systemClock.now() + clockAheadMs,
 })
 
-/** Retries a start that fails because of the cluster, as the application does. */
+/** Retries startup if it fails because of the cluster, as the application does. */
 async function startUntilReady(input: ChaosStartInput, random: Random): Promise<TestTerminal> {
   const { id, namespace, dataDir, holdTtlMs } = input
   const clock = clockOf(input)

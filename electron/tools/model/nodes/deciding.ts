@@ -12,8 +12,8 @@ import {
 } from './state'
 
 /**
- * An operator restarts the cluster from one node, and is shown which sales that node is missing. The node starts with
- * enough empty nodes to form a majority.
+ * An operator restarts the cluster from one node, and is shown which sales are missing from that node. The node starts
+ * together with enough empty nodes to form a majority.
  */
 export function goOnFrom(
   state: NodeModelState,
@@ -61,7 +61,7 @@ function told(
   }
 }
 
-/** Assigns the other nodes to `members`. Nodes whose recorded id is in `members` keep it and come first. */
+/** Assigns the ids in `members` to the other nodes. A node whose recorded id is in the list keeps that id and comes first. */
 function othersOf(state: NodeModelState, name: NodeName, members: readonly number[]): [NodeName, number][] {
   const noted = (other: NodeName) => members.indexOf(state.notes[other]?.member ?? 0)
   const others = nodeNames.filter(other => other !== name)

@@ -35,8 +35,8 @@ function worldOf(
     olderCopies = [],
     unnotedCopies = false,
   } = faults
-  // Restoring a copy that the notes cannot detect already uses up the one fault that three nodes tolerate. See
-  // `beyondTheRules`.
+  // Three nodes tolerate only one fault, and restoring a copy that the notes cannot detect already counts as that fault.
+  // See `beyondTheRules`.
   const further = unnotedCopies ? 0 : more
   const everyNode = Array.from({ length: further }, () => nodeNames).flat()
   const left: NodeFaultBudget = {

@@ -10,9 +10,9 @@ import {
   withNote,
 } from './state'
 
-/* The notes that `cluster.json` keeps on each node, and how the application interprets them. */
+/* The notes that `cluster.json` contains about each node, and how the application interprets them. */
 
-/** Whether a node is intact, meaning that it has every write it ever acknowledged, judging by its log and the notes. */
+/** Whether a node's log and the notes show that it is intact, meaning that it has every write it ever acknowledged. */
 export function isWhole({ nodes, notes }: NodeModelState, name: NodeName, keeps: NodeRuleFilter): boolean {
   const [{ disk }, note] = [nodes[name], notes[name]]
   if (!disk || disk.log.length === 0 || !note || note.isOut) return false

@@ -63,7 +63,7 @@ export const isMember = ({ voters, notes }: NodeModelState, name: NodeName, { me
 export const agreesAt = (one: Disk, other: Disk, index: number) =>
   one.log[index - 1]?.term === other.log[index - 1]?.term
 
-/** Commits the entries that a majority of voters have on disk, once they include an entry of the leader's term. */
+/** Commits the entries that a majority of voters have on disk, once those entries include one from the leader's term. */
 function confirm(state: NodeModelState): NodeModelState {
   const leaders = leadersDisk(state)
   if (!leaders) return state
@@ -87,7 +87,7 @@ function confirm(state: NodeModelState): NodeModelState {
   }
 }
 
-/** Elects `candidate` with the votes of `supporters`, if they make a majority and no supporter's log is ahead. */
+/** Elects `candidate` with the votes of `supporters`, if together they form a majority and no supporter's log is ahead. */
 export function elect(
   state: NodeModelState,
   candidate: NodeName,
@@ -113,7 +113,7 @@ export function elect(
 export const canElect = (state: NodeModelState): boolean =>
   nodeNames.some(name => partiesOf(name).some(supporters => elect(state, name, supporters)))
 
-/** The sets of supporters a candidate can win with: none, or one other node, which gives a majority in a cluster of three. */
+/** The possible sets of supporters for a candidate. A set is empty or has one other node, enough for a majority of three. */
 export const partiesOf = (candidate: NodeName): NodeName[][] => [
   [],
   ...nodeNames.filter(name => name !== candidate).map(name => [name]),

@@ -36,7 +36,7 @@ export function comeBack(
   }
 }
 
-/** Promotes a node that has caught up to a voter. The application records the promotion in its notes first. */
+/** Promotes a node to voter once it has caught up. The application records the promotion in its notes first. */
 export function getVote(
   state: NodeModelState,
   name: NodeName,

@@ -125,8 +125,8 @@ export const scenarios: readonly NodeScenario[] = [
 ]
 
 /**
- * A node restored from a copy newer than the notes looks intact. If the only other node that has a sale then fails, no
- * rule can detect the loss.
+ * A node that is restored from a copy newer than the notes appears to be intact. If a sale is then on only one other node
+ * and that node fails, no rule can detect the loss.
  */
 export const beyondTheRules: readonly NodeScenario[] = [
   {

@@ -48,8 +48,8 @@ function founded(state: NodeModelState): NodeModelState {
 }
 
 /**
- * Whether a node may start while there is no leader. A bare majority starts first, made up of the intact nodes with the
- * most advanced logs. The rest wait, unless that majority cannot elect a leader.
+ * Whether a node is allowed to start while there is no leader. The smallest possible majority starts first, made up of
+ * the intact nodes with the most advanced logs. The rest wait, unless that majority cannot elect a leader.
  */
 export function isAmongFirst(state: NodeModelState, name: NodeName, keeps: NodeRuleFilter): boolean {
   if (!keeps('furthestFirst') || state.leader) return true

@@ -19,9 +19,9 @@ export interface NodeModelSale {
 
 /** A node's persistent state. */
 export interface Disk {
-  /** The member id that identifies it to the other nodes. */
+  /** The member id that identifies this node to the others. */
   member: number
-  /** The last term it voted in. */
+  /** The last term in which the node voted. */
   term: number
   log: readonly RaftLogEntry[]
   /** The node's commit index when it last wrote to its log. */
@@ -38,7 +38,7 @@ export interface ModelNode {
 export interface ModelNodeNote {
   member: number
   votes: boolean
-  /** An operator recovered the cluster without this node, so it must rejoin as a new member. */
+  /** Set if an operator recovered the cluster without this node, which must then rejoin as a new member. */
   isOut?: true
   /** The node's last recorded log index, and the term of that entry. */
   reached: { index: number; term: number }
@@ -48,7 +48,7 @@ export interface NodeModelState {
   nodes: Readonly<Record<NodeName, ModelNode>>
   /** The application that starts the nodes. `asks` means that it is waiting for an operator's decision. */
   application: 'off' | 'runs' | 'asks'
-  /** The application started nodes that can never agree on a leader. */
+  /** Whether the application started nodes that can never agree on a leader. */
   isInVain: boolean
   leader: NodeName | undefined
   /** The leader's commit index. */
@@ -56,7 +56,7 @@ export interface NodeModelState {
   /** The last committed set of voting members. */
   voters: readonly number[]
   notes: Readonly<Record<NodeName, ModelNodeNote | undefined>>
-  /** An older copy of a node's disk, and whether it is missing an entry that was already committed when progress was recorded. */
+  /** An older copy of a node's disk. It is outdated if it lacks an entry that was committed before progress was recorded. */
   copy: { of: NodeName; disk: Disk; isOutdated: boolean } | undefined
   lastMember: number
   /** The number of sales attempted. */
@@ -70,7 +70,7 @@ export interface NodeModelState {
   confirmed: readonly NodeModelSale[]
   /** The sales reported to an operator as missing. Undefined if no decision was needed. */
   missing: readonly NodeModelSale[] | undefined
-  /** The nodes whose disk was lost or rolled back, until they have caught up. */
+  /** The nodes whose disk was lost or rolled back, and that have not caught up yet. */
   damaged: readonly NodeName[]
   /** The last term that each member voted in, if its disk has lost that vote. */
   forgotten: Readonly<Record<number, number>>
@@ -81,15 +81,15 @@ export interface NodeModelState {
 /** The remaining budget for each kind of event, as a count or a list of nodes. */
 export interface NodeFaultBudget {
   sales: number
-  /** How many more times the application may record the nodes' progress. */
+  /** How many more times the application can record the nodes' progress. */
   notes: number
   powerCuts: number
-  /** How many more times the application may be killed while its nodes keep running. */
+  /** How many more times the application can be killed while its nodes keep running. */
   kills: number
   deaths: readonly NodeName[]
   lostDisks: readonly NodeName[]
   olderCopies: readonly NodeName[]
-  /** Whether an older copy may be restored even if no progress was recorded since it was made. */
+  /** Whether an older copy can be restored even if no progress has been recorded since the copy was made. */
   unnotedCopies: boolean
 }
 

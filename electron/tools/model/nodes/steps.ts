@@ -46,7 +46,7 @@ const spent = (state: NodeModelState, change: Partial<NodeFaultBudget>): NodeMod
   left: { ...state.left, ...change },
 })
 
-/** Uses up one fault of this kind for the node; undefined if none is left. */
+/** Uses up one of the node's faults of this kind. Returns undefined if none is left. */
 function hit(
   state: NodeModelState,
   fault: 'deaths' | 'lostDisks' | 'olderCopies',

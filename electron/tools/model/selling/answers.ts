@@ -64,9 +64,9 @@ function basketAnswered(
 }
 
 /**
- * Reports to the cashier that the basket's places are released. A lease in an unknown state is revoked first. Releasing
- * and revoking are a single step here, because the revocation undoes anything in between and the cashier has had no
- * response yet.
+ * Reports to the cashier that the basket's places are released. A lease in an unknown state is revoked first. The model
+ * treats releasing and revoking as one step, because the revocation undoes anything that happens in between, and the
+ * cashier has had no response yet.
  */
 function letGo(state: SellingModelState, by: TerminalName, keeps: SellingRuleFilter): SellingModelState {
   const { basket, dropped } = state.tills[by]
@@ -101,8 +101,7 @@ function saleAnswered(
     return succeeded && asksDevice ? withDeviceAsked(going, matter.order, order.lines) : going
   }
   const isOutcomeUnknown = till.unsettled.some(other => idOf(other) === idOf(matter))
-  // Every copy of every attempt compares the terminal's sequences, but only attempts that sell a basket compare the
-  // basket.
+  // Every attempt compares the terminal's sequences, but only an attempt to sell a basket also compares the basket.
   const says = keeps('deadByOwnCompare') ? /^ledger:/ : /^(ledger|basket):/
   const copiesAreDead =
     order !== undefined ||
@@ -239,8 +238,8 @@ function basketUnanswered(
   const outcomeUnknown = (opens ? after : basket)?.lease ?? 0
   // Only a message that opens a basket is retried. Any other change is fenced.
   const change: Partial<ModelTill> = opens ? {} : { unanswered: undefined }
-  // A basket id is not reused if the outcome of opening it is unknown. Keys written by a late copy are deleted with its
-  // lease.
+  // A basket id is not reused if it is unknown whether the basket was opened. Any keys that a late copy writes are
+  // deleted with the lease.
   if (basket && !opens) change.basket = { ...basket, outcomeUnknown: true }
   if (keeps('doubtfulLeaseDropped')) {
     change.dropped = dropped.includes(outcomeUnknown) ? dropped : [...dropped, outcomeUnknown]

@@ -10,8 +10,8 @@ import {
 } from './state'
 
 /**
- * Merges states that differ only in unobservable ways: the values of a key's revisions (only equality matters), and
- * copies that can never succeed. Unchanged parts keep their object identity.
+ * Merges states that differ only in unobservable ways. It ignores the actual revision numbers, since only their equality
+ * matters, and it ignores copies that can never succeed. Unchanged parts keep their object identity.
  */
 export function normalForm(state: SellingModelState): SellingModelState {
   const late = state.late.some(message => isDead(state, message))
@@ -44,7 +44,7 @@ function forgetting(till: ModelTill, { leases, left }: SellingModelState): Model
   }
 }
 
-/** The revisions of each key that are still referenced, oldest first. */
+/** For each key, the revisions that are still referenced, oldest first. */
 function ranksOf(state: SellingModelState): Map<string, number[]> {
   const ranks = new Map<string, number[]>()
   const note = (name: string, revision: number | 'present') => {

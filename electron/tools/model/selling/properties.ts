@@ -17,7 +17,7 @@ interface Property {
   violated(after: SellingModelState, before: SellingModelState, orders: LiveOrders): boolean
 }
 
-/** Most serious first. A trace is labelled with the first property it violates. */
+/** The properties, most serious first. A trace is labelled with the first property it violates. */
 const properties: Property[] = [
   {
     wrong: 'double sale: two orders have the same seat',
@@ -192,7 +192,7 @@ function heldPast(after: SellingModelState, before: SellingModelState): boolean 
   })
 }
 
-/** Whether a key expires: a timed block, or a reservation. */
+/** Whether a key expires, which is the case for timed blocks and reservations. */
 function isTimed(state: SellingModelState, name: string): boolean {
   const value = state.keys[name]?.value
   return (

@@ -296,7 +296,7 @@ export const scenarios: readonly SellingScenario[] = [
   },
 ]
 
-/** Combines everything. It is too large to search exhaustively, so it is only checked with random walks. */
+/** Combines everything. This scenario is too large to search exhaustively, so it is only checked with random walks. */
 export const wholeDay: SellingScenario = {
   title: 'a whole day',
   needs: [],

@@ -3,7 +3,7 @@
 export const terminalNames = ['A', 'B'] as const
 export type TerminalName = (typeof terminalNames)[number]
 
-/** A slot's owner: the key of a basket or order, or a permanent or timed block by the venue. */
+/** A slot's owner: the key of a basket or order, or one of the venue's permanent or timed blocks. */
 export interface ModelClaim {
   is: 'claim'
   owner: string
@@ -24,7 +24,7 @@ export interface ModelOrder {
   operations: readonly string[]
   number: string
   price: number
-  /** Sold without a hold, so its price must be the current price. */
+  /** Whether the order was sold without a hold, in which case it must have the current price. */
   atOnce: boolean
   voucher: boolean
   /** For an order paid with two cards: how many cards have a final result. */
@@ -59,7 +59,7 @@ export interface ModelKeyValue {
   lease: number
 }
 
-/** An etcd transaction, which is applied only if every compare holds. Revision 0 means that the key is absent. */
+/** An etcd transaction, which is applied only if all its comparisons succeed. Revision 0 means that the key is absent. */
 export interface ModelTxn {
   compare: readonly ModelCompare[]
   put: readonly Put[]
@@ -104,7 +104,7 @@ export interface ModelBasket {
   price: number
   revision: number
   lease: number
-  /** A message about this basket got no response. */
+  /** Whether a message about this basket got no response. */
   outcomeUnknown: boolean
 }
 
@@ -127,7 +127,7 @@ export interface ModelTill {
   unsettled: readonly ModelSubject[]
   /** Sales and operations that the on-disk journal records as started but not finished. */
   journal: readonly ModelSubject[]
-  /** The outcomes reported to the cashier, by order id, operation id or basket key. */
+  /** The outcomes reported to the cashier, keyed by order id, operation id or basket key. */
   told: Readonly<Record<string, ModelOutcome>>
   /** The seats reported to the cashier with a `made` outcome. */
   toldSeats: Readonly<Record<string, readonly number[]>>
@@ -142,7 +142,7 @@ export interface SellingModelState {
   /** Copies of messages whose sender has stopped waiting. Each may be executed at any time, or never. */
   late: readonly ModelMessage[]
   tills: Readonly<Record<TerminalName, ModelTill>>
-  /** The card device's state for each sale, or for a further card of a sale. */
+  /** The card device's state for each sale, and for each additional card in a split payment. */
   device: Readonly<Record<string, 'asked' | 'paid' | 'declined'>>
   /** The seats that the device was asked to charge for, and the key of the basket or order that holds them. */
   charged: Readonly<Record<string, { keeper: string; lines: readonly number[] }>>
@@ -150,7 +150,7 @@ export interface SellingModelState {
   handedBack: Readonly<Record<string, number>>
   /** The terminals whose clock is past the expiry time of the block or reservation. */
   past: readonly TerminalName[]
-  /** A till revoked a lease that another till's basket was using. */
+  /** Whether a till has revoked a lease that another till's basket was using. */
   promiseBroken: boolean
   /** How many more times each request and each fault may occur. */
   left: SellingFaultBudget

@@ -100,7 +100,7 @@ function stepsOfTheWorld(state: SellingModelState, add: AddSellingStep) {
   }
 }
 
-/** Settles a `ModelSubject` with a tombstone or a fence. With that rule disabled, it trusts a plain read. */
+/** Settles a `ModelSubject` with a tombstone or a fence. If that rule is disabled, relies on a plain read instead. */
 function settling(
   state: SellingModelState,
   by: TerminalName,
@@ -134,7 +134,10 @@ const fencing = (
     },
   })
 
-/** A crash wipes the terminal's memory, including the awaited message. The journal and outcomes shown to the cashier survive. */
+/**
+ * A crash wipes the terminal's memory, including its pending message. The journal survives, as do the outcomes already
+ * shown to the cashier.
+ */
 function crashed(state: SellingModelState, by: TerminalName): SellingModelState {
   const { waiting } = state.tills[by]
   return {
@@ -167,7 +170,7 @@ function recovered(state: SellingModelState, by: TerminalName): SellingModelStat
   })
 }
 
-/** Revokes a dropped lease, which the terminal assumes has none of its own keys attached. */
+/** Revokes a dropped lease. The terminal assumes that none of its own keys are attached to the lease. */
 function revoked(state: SellingModelState, by: TerminalName, lease: number): SellingModelState {
   const isOthers = terminalNames.some(
     name =>

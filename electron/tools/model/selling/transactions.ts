@@ -14,8 +14,8 @@ import {
 } from './state'
 
 /*
- * The transactions of electron/services/selling, with simplified names and prices. Disabling a rule omits or moves its
- * compare or write.
+ * The transactions in electron/services/selling, with simplified names and prices. Disabling a rule omits or moves the
+ * comparison or write that enforces it.
  */
 
 const unchanged = (state: SellingModelState, name: string): ModelCompare => ({
@@ -69,7 +69,7 @@ export function dropTxn(keeps: SellingRuleFilter, after: ModelBasket, dropped: r
   }
 }
 
-/** Rewrites a basket unchanged, so that no earlier message about it can succeed. */
+/** Bumps a basket's revision, so that no earlier message about the basket can succeed. */
 export const fenceBasketTxn = (keeps: SellingRuleFilter, basket: ModelBasket): ModelTxn => ({
   compare: [basketUnchanged(keeps, basket)],
   put: [putBasket(basket)],
@@ -156,7 +156,7 @@ const voucherUsed = (state: SellingModelState, by: 1 | -1): Put => ({
   lease: 0,
 })
 
-/** Spends or restores a voucher outside the sale or refund transaction. Used only when that rule is disabled. */
+/** Spends or restores a voucher outside the sale or refund transaction. Used only when the rule against this is disabled. */
 export const looseVoucherTxn = (state: SellingModelState, by: 1 | -1): ModelTxn => ({
   compare: [],
   put: [voucherUsed(state, by)],
@@ -196,7 +196,7 @@ export const tombstoneTxn = (id: string): ModelTxn => ({
   remove: [],
 })
 
-/** Rewrites an order unchanged, so that no earlier copy of an operation on it can succeed. */
+/** Bumps an order's revision, so that no earlier copy of an operation on the order can succeed. */
 export const fenceOrderTxn = (state: SellingModelState, id: string, order: ModelOrder): ModelTxn => ({
   compare: [unchanged(state, key.order(id))],
   put: [putOrder(id, order)],

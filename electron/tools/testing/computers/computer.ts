@@ -19,9 +19,9 @@ import { until } from './until'
 
 export const admin = { username: 'ines', password: 'a long password' }
 
-/** A simulated computer with its own name, disk and network cable, which runs the built application headless. */
+/** A simulated computer with its own name, disk and network cable. It runs the built application headless. */
 export class Computer {
-  /** The orders that its till has confirmed. */
+  /** The orders that this computer's till has confirmed. */
   readonly sold: string[] = []
   /** The installed release. */
   script = inBuild('main', 'command.js')
@@ -44,7 +44,7 @@ export class Computer {
     return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words])
   }
 
-  /** @returns its `--json` line. @throws the command's output if it exits with a non-zero status */
+  /** @returns the command's `--json` line. @throws the command's output if it exits with a non-zero status */
   async command<Line>(...words: string[]): Promise<Line> {
     const child = this.#spawn([...words, '--json'])
     const [out, said, [code]] = await Promise.all([
@@ -125,8 +125,8 @@ export class Computer {
   }
 
   /**
-   * Starts a sale of a standing place or the given seat. @returns a function that makes one attempt, and can be retried
-   * as a page would
+   * Starts a sale of a standing place or the given seat. @returns a function that makes one attempt; call it again to
+   * retry, as a page would
    */
   beginSale(seat?: number): () => Promise<string> {
     const expectedMinor = smallVenue[seat === undefined ? 'floor' : 'hall'].adultMinor

@@ -6,7 +6,7 @@ import type { Socket } from 'node:net'
 const ip = (words: string, ...more: string[]) =>
   execFileSync('ip', [...words.split(' '), ...more], { encoding: 'utf8', stdio: 'pipe' })
 
-/** Whether this process may create network namespaces, which needs root on Linux. */
+/** Whether this process is allowed to create network namespaces, which requires root on Linux. */
 export function mayMakeNetworks(): boolean {
   const name = `ticketcd-try-${process.pid}`
   try {
@@ -89,7 +89,7 @@ export class Plug {
   cut = () => void ip(`-n ${this.network.name} link set ${this.port} down`)
   mend = () => void ip(`-n ${this.network.name} link set ${this.port} up`)
 
-  /** Simulates a firewall that blocks only outgoing connections, which are the only ones to use ports in this range. */
+  /** Simulates a firewall that blocks only outgoing connections. No other connections use ports in this range. */
   barCalls(): void {
     ip(`netns exec ${this.name} sh -c`, 'echo 61000 65000 > /proc/sys/net/ipv4/ip_local_port_range')
     ip(`-n ${this.name} rule add to 10.77.0.0/24 ipproto tcp sport 61000-65000 prohibit`)

@@ -65,7 +65,7 @@ export async function keysAt<Value>(computer: Computer, prefix: string): Promise
   }
 }
 
-/** The orders confirmed by these computers that are missing from the first computer's venue. */
+/** The orders that these computers confirmed but that are missing from the first computer's venue. */
 export async function lackedAt(...computers: [Computer, ...Computer[]]): Promise<string[]> {
   const sold = computers.flatMap(({ sold }) => sold)
   const stored = new Set(

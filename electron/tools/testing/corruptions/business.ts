@@ -11,12 +11,12 @@ import { openSmallVenue, smallVenue } from '../venue'
 
 const { eventId, hall, floor } = smallVenue
 
-/** All keys of a venue. */
+/** All of a venue's keys. */
 export interface StoredKeyValues {
   kvs: readonly KeyValue[]
 }
 
-/** A small venue after some sales without postings, as release 0.8.0 wrote it. The string fields are etcd keys. */
+/** A small venue after some sales, as release 0.8.0 stored it (without postings). The string fields are etcd keys. */
 export interface Business extends StoredKeyValues {
   /** Sold from a basket: seats 0 and 1. */
   seated: string
@@ -26,9 +26,9 @@ export interface Business extends StoredKeyValues {
   last: string
   /** An abandoned attempt. */
   abandoned: string
-  /** Open: seats 10 and 11. */
+  /** An open basket: seats 10 and 11. */
   basket: string
-  /** An earlier sale to a customer by another till: slots 190 and 191 on the floor. */
+  /** An earlier sale that another till made to a customer: slots 190 and 191 on the floor. */
   bought: string
   purchase: string
 }
@@ -69,7 +69,7 @@ export async function openBusiness(cluster: TestCluster): Promise<Business> {
   }
 }
 
-/** A historical sale to a customer, written the same way as by the demo and `populate`. */
+/** A historical sale to a customer, written the way the demo and `populate` write theirs. */
 function boughtBefore() {
   const books = openBooks('F01')
   const at = '2026-10-01T10:00:00.000Z'

@@ -59,7 +59,7 @@ function closingOctober(b: DrawerBusiness, minor: number): Op[] {
   return oneMoreRecord(b, { action: 'month-closed', subject: october, detail, posting: undefined })
 }
 
-/** A record that skips the Z numbers after the last report, up to `lastZ`. */
+/** A record that skips the Z numbers between the last report and `lastZ`. */
 function skipping(b: DrawerBusiness, lastZ: number): Op[] {
   const from = JSON.parse(storedAt(b, seriesKey))
   const detail = { from, to: { ...from, lastZ } }

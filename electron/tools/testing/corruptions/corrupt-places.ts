@@ -51,7 +51,7 @@ export const corruptPlaces: NamedCorruption[] = [
     'a place with two owners',
     b => ({
       plant: [edited(b, b.last, { 'lines.0.slot': 1 })],
-      // Side effect: no order lists this order's former place now.
+      // Side effect: the place that this order used to have is no longer listed in any order.
       found: [`one-owner ${b.last} ${b.seated} ${seatKey(1)}`, `claim-owner ${seatKey(5)} ${b.last}`],
     }),
   ],

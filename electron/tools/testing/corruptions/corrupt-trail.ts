@@ -33,7 +33,7 @@ export const corruptTrail: NamedCorruption[] = [
     'an audit record without numbers',
     b => ({
       plant: lastRecord(b, { numbers: undefined }),
-      // Side effect: this record issued its sale's numbers.
+      // Side effect: the sale's numbers were issued by this record.
       found: [
         `audit-numbers ${recordKey(3)}`,
         ...[`number-record ${b.last}`, `number-record ${b.last}`],

@@ -2,7 +2,7 @@ import { put } from '../../../cluster/etcd/txn'
 import { storedAt } from './business'
 import type { NamedCorruption } from './corruption'
 
-/** Keys and values that do not match the format their names imply. */
+/** Keys and values that are not in the format implied by the key name. */
 export const corruptValues: NamedCorruption[] = [
   [
     'a value that is no JSON',

@@ -18,7 +18,7 @@ export const seatKey = (slot: number) => `claim:recital:hall:${sixDigits(slot)}`
 export const floorKey = (slot: number) => `claim:recital:floor:${sixDigits(slot)}`
 /** The till's audit records: 1, 2 and 3 belong to its three sales. */
 export const recordKey = (n: number) => `audit:T01:${String(n).padStart(10, '0')}`
-/** The till's sequences, at three orders, three receipts and three audit records. */
+/** The key of the till's sequences, which stand at three orders, three receipts and three audit records. */
 export const sequencesKey = 'ledger:T01'
 export const orderIdOf = (orderKey: string) => orderKey.slice('order:'.length)
 

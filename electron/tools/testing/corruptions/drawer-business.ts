@@ -12,9 +12,11 @@ import { everything, type StoredKeyValues } from './business'
 const { adultMinor } = smallVenue.hall
 
 /**
- * A small venue with two closed shifts and one open shift. In the till's audit trail, record 1 opens shift 1, 2 is a
- * sale, 3 a cash drop, 4 the count and 5 the close. Record 6 enables the signing device, and 7 to 9 open, count and close
- * shift 3. Record 10 opens shift 4, and 11 is a sale that is not yet signed. Shift 2 belongs to the safe.
+ * A small venue with two closed shifts and one open shift. Shift 2 belongs to the safe. The till's audit records are:
+ * - 1 to 5: shift 1 (opening, sale, cash drop, count and close);
+ * - 6: enabling the signing device;
+ * - 7 to 9: shift 3 (opening, count and close);
+ * - 10 and 11: shift 4 (opening, and a sale that is not yet signed).
  */
 export interface DrawerBusiness extends StoredKeyValues {
   /** The keys of the two Z reports, the cash drop, the last order and the second Z report's signature. */

@@ -86,6 +86,6 @@ function refundOf(slots: readonly number[], receipt: number) {
   }
 }
 
-/** The audit record that issued the receipt for such a refund. */
+/** The audit record that issued the receipt for a refund built by `refundOf`. */
 const refunded = (business: Business, subject: string) =>
   oneMoreRecord(business, { action: 'refund', subject, 'numbers.receipt': 4 }, { lastReceipt: 4 })

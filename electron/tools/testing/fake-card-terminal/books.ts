@@ -10,13 +10,13 @@ export interface Transaction {
   result: string
   /** Serves as both the trace number and the receipt number. */
   number: number
-  /** For an end of day: the number of transactions submitted. */
+  /** For an end-of-day transaction: the number of transactions submitted. */
   count?: number
-  /** For a reversal: the number of the payment. */
+  /** For a reversal: the number of the reversed payment. */
   of?: number
 }
 
-/** A card terminal's transaction log, which starts with yesterday's end of day. */
+/** A card terminal's transaction log, which starts with yesterday's end-of-day transaction. */
 export function createBooks() {
   const all: Transaction[] = [{ kind: 'end-of-day', amountMinor: 0, result: '00', number: 1 }]
   const approved = () => all.filter(({ result }) => result === '00')
@@ -49,7 +49,7 @@ export function createBooks() {
 }
 export type FakeCardRecords = ReturnType<typeof createBooks>
 
-/** The data of a transaction's status information. Every card is a girocard that ends in 4711. */
+/** The payload of a transaction's status information message. Every card is a girocard that ends in 4711. */
 export function statusOf({ kind, amountMinor, result, number, count = 0 }: Transaction): string {
   const common = `27${result}04${digits(amountMinor, 6)}0b${digits(number, 3)}0c2030000d1225`
   const girocard = byte(count) + digits(amountMinor, 6)

@@ -25,16 +25,16 @@ export type CardScenario =
 
 export interface Behaviour {
   password: string
-  /** The numeric ISO code of its currency. */
+  /** The numeric ISO code of the card terminal's currency. */
   currency: string
   isBusy: boolean
-  /** How long it takes to complete a registration after acknowledging it. */
+  /** How long the terminal takes to complete a registration after acknowledging it. */
   registersInMs: number
   /** `03` requests initialisation and diagnosis. */
   statusByte: string
-  /** Whether it supports "Repeat Receipt". */
+  /** Whether the terminal supports "Repeat Receipt". */
   repeats: boolean
-  /** Whether it uses "Print Text-Block" when the till allows it, rather than printing line by line. */
+  /** Whether the terminal uses "Print Text-Block" when the till allows it, rather than printing line by line. */
   printsBlocks: boolean
 }
 

@@ -34,7 +34,7 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const server = createServer({ noDelay: true }, socket => {
     sockets.add(socket.on('error', () => {}).on('close', () => sockets.delete(socket)))
     converse(socket, { books, behaviour, askForCard }).catch((fault: unknown) => {
-      // An error with a code only means that the till closed the connection.
+      // If the error has a code, the till has merely closed the connection.
       if (!Object(fault).code) faults.push(fault)
     })
   })
@@ -42,7 +42,7 @@ export async function startFakeCardTerminal(make: Partial<Behaviour> = {}) {
   const { port } = server.address() as AddressInfo
 
   return {
-    /** The settings that a till needs to connect to it. */
+    /** The settings that a till needs to connect to this card terminal. */
     settings: {
       protocol: 'zvt' as const,
       host: '127.0.0.1',

@@ -1,13 +1,13 @@
 import { on } from 'node:events'
 import type { Socket } from 'node:net'
 
-/* The card terminal's side of ZVT, sharing no code with the driver. Messages are hex strings, as in the specification. */
+/* The card terminal's side of ZVT. It shares no code with the driver. Messages are hex strings, as in the specification. */
 
 export const digits = (value: number, bytes: number) => String(value).padStart(bytes * 2, '0')
 export const byte = (value: number) => value.toString(16).padStart(2, '0')
 const bytesIn = (hex: string) => hex.length / 2
 
-/** Encodes text in code page 437. The receipts use only one character from its upper half. */
+/** Encodes text in code page 437. The receipts use only one non-ASCII character. */
 export const text = (words: string) => Buffer.from(words.replaceAll('ä', '\x84'), 'latin1').toString('hex')
 
 /** A value prefixed with its tag and length. */
@@ -16,7 +16,7 @@ export function tlv(tag: string, value: string): string {
   return tag + (length < 128 ? byte(length) : `82${length.toString(16).padStart(4, '0')}`) + value
 }
 
-/** A value prefixed with its length, encoded as one byte per decimal digit. */
+/** A value prefixed with its length. The length is encoded as one byte per decimal digit. */
 export const counted = (places: 2 | 3, value: string) =>
   String(bytesIn(value)).padStart(places, '0').replace(/\d/g, 'f$&') + value
 

@@ -30,7 +30,7 @@ export function createDecoder(): { take(bytes: Uint8Array): PrinterCommand[] } {
   let code = ''
   let module = 3
 
-  /** The command at the start of `left`, with its length. Undefined if it is still incomplete. */
+  /** The command at the start of `left` and its length, or undefined if the command is still incomplete. */
   const next = (): { length: number; command?: PrinterCommand } | undefined => {
     const [a = 0, b, c, d, e] = left
     const has = (count: number) => left.length >= count

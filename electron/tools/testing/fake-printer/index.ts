@@ -37,9 +37,13 @@ function automaticStatus(sensors: Sensors): number[] {
 export type { FakePrintout } from './paper'
 
 /**
- * The printer's simulated condition. `off` disconnects and loses its buffer. `out-of-paper` and `cover-open` execute only
- * real-time commands, and buffer the rest until the printer recovers. `mute` prints but never responds. `garbled`
- * responds with rubbish. `stuck` prints but never confirms a sheet, and `stuck-after-one` confirms only one.
+ * The printer's simulated condition:
+ * - `off`: disconnects and loses its buffer;
+ * - `out-of-paper`, `cover-open`: executes only real-time commands, and buffers the rest until it recovers;
+ * - `mute`: prints but never responds;
+ * - `garbled`: responds with rubbish;
+ * - `stuck`: prints but never confirms a sheet;
+ * - `stuck-after-one`: confirms only one sheet.
  */
 export type Mood =
   | 'well'
@@ -58,7 +62,10 @@ export interface Make {
   dots?: number
   /** The response to GS I 67. If empty, the printer does not respond. */
   model?: string
-  /** Whether it reports automatically when the drawer opens and when printing stops or resumes, interleaved with XOFF and XON. */
+  /**
+   * Whether the printer sends its status when the drawer opens and when printing stops or resumes. These reports are
+   * interleaved with XOFF and XON.
+   */
   hasAutomaticStatus?: boolean
   /** Unsupported commands: DLE EOT and DLE DC4, or GS r. */
   lacks?: readonly ('real-time' | 'marks')[]
@@ -79,7 +86,7 @@ export interface FakePrinter extends AsyncDisposable {
   /** When each status request arrived, on the monotonic clock. */
   readonly askedAt: number[]
   become(mood: Mood): Promise<void>
-  /** Switches to `mood` after `pieces` more sheets, at the first characters of the following sheet. */
+  /** Prints `pieces` more sheets, then switches to `mood` when the first characters of the next sheet arrive. */
   becomeAfter(pieces: number, mood: Mood): void
   /** Resolves once the printer has received `count` status requests in total. */
   asked(count: number): Promise<void>
@@ -94,7 +101,7 @@ export interface FakePrinter extends AsyncDisposable {
 const [xon, xoff] = [0x11, 0x13]
 const rubbish = [0x00, 0x12, 0xfe, 0x41, 0x9c, 0x00]
 
-/** A fake roll printer on a loopback port that follows Epson's manuals and renders its output as images. */
+/** A fake roll printer on a loopback port. It follows Epson's manuals and renders its output as images. */
 export async function startFakePrinter(make: Make = {}): Promise<FakePrinter> {
   const { dots = 576, model = 'TM-T20II', lacks = [], bufferCommands = Number.POSITIVE_INFINITY } = make
   const sheets: FakePrintout[] = []

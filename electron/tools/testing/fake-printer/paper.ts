@@ -7,11 +7,11 @@ import type { PrinterCommand } from './decode'
 export interface FakePrintout {
   /** The lines printed in the printer's own font. */
   lines: string[]
-  /** The contents of the QR codes in its image, decoded as a camera would. */
+  /** The contents of the QR codes on the sheet, decoded from its image as a camera would. */
   code: string | undefined
   /** How many lines were sent as images. */
   pictures: number
-  /** No line, picture or code was wider than the paper. */
+  /** Whether every line, picture and code fits the width of the paper. */
   fits: boolean
   /** An image of the sheet. */
   png: Buffer
@@ -20,14 +20,14 @@ export interface FakePrintout {
 const lineHeight = 30
 const letterWidth = 12
 const margin = 24
-/** Windows-1252 from 0x80 to 0x9f, which Node's own decoder treats as Latin-1. */
+/** The Windows-1252 characters from 0x80 to 0x9f. Node's own decoder treats this range as Latin-1. */
 const page = '€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ'
 const western = (byte: number) =>
   byte >= 0x80 && byte < 0xa0 ? page[byte - 0x80] : String.fromCharCode(byte)
 /** The printer's first code page. The horizontal line is the only box-drawing character used. */
 const boxes = (byte: number) => (byte < 0x80 ? String.fromCharCode(byte) : byte === 0xc4 ? '─' : '�')
 
-/** Prints commands on paper `dots` wide, until it is cut. */
+/** Simulates paper that is `dots` wide. Commands print on the same sheet until it is cut. */
 export function createPaper(dots: number) {
   let drawn: { height: number; draw(sheet: SKRSContext2D, y: number): void }[] = []
   let lines: string[] = []

@@ -4,7 +4,7 @@ import { drawPorts } from '../../../cluster/etcd/local/ports'
 
 /**
  * A printer's network port on loopback. It serves one connection at a time, and data from other connections waits until
- * that one closes. Source: Epson, UB-E02 Technical Reference, 4.5.
+ * the active one closes. Source: Epson, UB-E02 Technical Reference, 4.5.
  */
 export async function openPort(on: { packet(bytes: Uint8Array): void; hangUp(): void }) {
   const sockets: Socket[] = []
@@ -29,7 +29,7 @@ export async function openPort(on: { packet(bytes: Uint8Array): void; hangUp(): 
     get connections() {
       return sockets.length
     },
-    /** Sends bytes to the active connection. */
+    /** Sends bytes over the active connection. */
     say(...bytes: number[]) {
       if (sockets[0]?.writable) sockets[0].write(Uint8Array.from(bytes))
     },

@@ -1,15 +1,18 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
-/** The proxy stalls once, when the till's data matches `says` or the server's matches `answers`. The match is not forwarded. */
+/**
+ * The proxy stalls once, when the till's data matches `says` or the server's data matches `answers`. The matching data is
+ * not forwarded.
+ */
 export interface Cut {
   says?: RegExp
   answers?: RegExp
-  /** Called at that point. If it returns `go-on`, the bytes are forwarded after all. Otherwise the connection stays stalled. */
+  /** Called when the data matches. If it returns `go-on`, the bytes are forwarded. Otherwise the connection stays stalled. */
   there(): 'go-on' | undefined
 }
 
-/** An unencrypted proxy to a mail server that can stall at any point in the conversation. */
+/** An unencrypted proxy in front of a mail server. It can stall at any point in the conversation. */
 export async function startCuttingLine(serverPort: number, cut: Cut) {
   const sockets = new Set<Socket>()
   let isUsed = false

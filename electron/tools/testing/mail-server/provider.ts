@@ -10,7 +10,7 @@ export async function startProvider() {
   const provider = {
     taken: [] as { to: string; source: string }[],
     connections: 0,
-    /** The number of further messages it accepts before returning Gmail's limit-exceeded response. */
+    /** How many more messages the server accepts before returning Gmail's limit-exceeded response. */
     left: Number.POSITIVE_INFINITY,
     perConnection: Number.POSITIVE_INFINITY,
     /** Overrides the response to a command or to the terminating dot. */

@@ -17,7 +17,7 @@ export const hasOldPackage =
   existsSync(kept) ||
   (await run('git', ['cat-file', '-e', commit], { cwd: inProject() }).then(Boolean, () => false))
 
-/** Copies the unpacked Linux package of 0.10.0 to `folder`. The first call builds it with that release's own scripts. */
+/** Copies the unpacked 0.10.0 Linux package to `folder`. The first call builds the package with that release's own scripts. */
 export async function copyOldPackage(folder: string): Promise<void> {
   if (!existsSync(kept)) await buildOldPackage()
   await run('cp', ['-R', kept, folder])

@@ -11,7 +11,7 @@ import { makeTarball } from '../../packaging/linux'
 
 const run = promisify(execFile)
 
-/** Fills `folder` with links to a package's files, and makes its command report the version `newer`. */
+/** Fills `folder` with links to a package's files, and makes the command report `newer` as its version. */
 export async function linkAsVersion(installed: string, folder: string, newer: string): Promise<void> {
   await mkdir(folder, { recursive: true })
   await run('cp', ['-al', ...(await readdir(installed)), folder], { cwd: installed })

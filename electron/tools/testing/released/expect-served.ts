@@ -8,7 +8,7 @@ import { firstOf } from '../foyer'
 import { smallVenue } from '../venue'
 import { guestOf, type KioskTestServer } from './serve-audience'
 
-/** Checks that the data of everyone served by `serveAudience` is still present. @param page a page with an admin signed in */
+/** Checks that all the data created by `serveAudience` is still present. @param page a page with an admin signed in */
 export async function expectServed(app: App, page: TerminalClient, served: KioskTestServer): Promise<void> {
   await expectCustomers(page, served)
   await expectGuests(app, served)

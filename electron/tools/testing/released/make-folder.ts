@@ -30,9 +30,9 @@ export interface Expected {
   values: Record<string, string>
   orders: number
   kept: Record<string, number>
-  /** From release 0.10.0 on. */
+  /** Present from release 0.10.0 onwards. */
   served?: KioskTestServer
-  /** From release 0.11.0 on. */
+  /** Present from release 0.11.0 onwards. */
   season?: Season
 }
 
@@ -79,7 +79,7 @@ async function sellInEveryWay(page: TerminalClient): Promise<void> {
   await page.selling.commit({ ...(await held(8)), vouchers: ['HALF'], payments: [gift, ...cash(12_00)] })
 }
 
-/** Publishes a plan, sells one of its seats, and moves the performance to a second version without that seat. */
+/** Publishes a plan and sells one of its seats. Then moves the performance to a second version of the plan without that seat. */
 async function sellInOwnHall(page: TerminalClient): Promise<void> {
   const layout = { hallId: 'loft', layoutId: 'usual' }
   const to = { ...layout, editorId: newId() }
@@ -130,7 +130,7 @@ async function sellInOwnHall(page: TerminalClient): Promise<void> {
   await page.moves.move({ operationId: newId(), eventId, plan, choices })
 }
 
-/** Closes one shift with a ticket, a gift card and a cash drop, and leaves the next one open. */
+/** Sells a ticket and a gift card, makes a cash drop and closes the shift. Leaves the next shift open. */
 async function sellInShifts(page: TerminalClient): Promise<void> {
   const step = () => ({ operationId: newId() })
   await page.drawers.open({ ...step(), drawer: 1, floatMinor: 100_00 })

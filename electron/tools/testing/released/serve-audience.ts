@@ -15,7 +15,7 @@ import { cash, newSale, standing } from '../terminal'
 import { ticketcdData } from '../ticketcd-data'
 import { smallVenue } from '../venue'
 
-/** The details that a later release needs to continue from this one. The secrets in it are valid only for this fixture. */
+/** The details that a later release needs to continue from this one. The secrets are valid only for this fixture. */
 export type KioskTestServer = Awaited<ReturnType<typeof serveAudience>>
 
 const { eventId, floor } = smallVenue
@@ -71,7 +71,7 @@ async function lookAfterCustomer(page: TerminalClient) {
   return { username, mailedOrderId }
 }
 
-/** Erases a customer whose paid invoice keeps its address. */
+/** Erases a customer who has a paid invoice. The invoice keeps its address. */
 async function eraseCustomer(page: TerminalClient): Promise<string> {
   const { username } = await newCustomer(page, 'Eve')
   const { orderId, basketId } = await held(page)

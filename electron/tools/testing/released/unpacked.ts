@@ -7,7 +7,7 @@ import { runTool } from '../../../platform/os/run-tool'
 
 export const released = import.meta.dirname
 
-/** A copy of a release's data folder, which lasts until the test ends. */
+/** Makes a copy of a release's data folder. The copy lasts until the test ends. */
 export async function unpacked(name: string): Promise<string> {
   const dataDir = await mkdtemp(join(tmpdir(), 'box-office-released-'))
   onTestFinished(() => rm(dataDir, { recursive: true, force: true }))

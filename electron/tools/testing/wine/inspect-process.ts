@@ -1,4 +1,4 @@
-/** Runs under Wine. `inspect-process PID FILE` writes the process's program, and whether it has a console, to the file. */
+/** Runs under Wine. `inspect-process PID FILE` writes to FILE which program the process is running and whether it has a console. */
 import { writeFileSync } from 'node:fs'
 import { native } from '../../../platform/os/windows/native'
 

@@ -1,4 +1,4 @@
-/** Runs under Wine. Prints the result of each platform contract case, and of the computer checks. */
+/** Runs under Wine. Prints the results of the platform contract cases and the computer checks. */
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

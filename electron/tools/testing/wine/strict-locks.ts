@@ -1,7 +1,7 @@
 /**
- * Loaded into every Node process under Wine. Windows refuses to read bytes that are locked through another handle, which
- * Node reports as EBUSY. Wine maps each such lock to a Linux lock but still allows reads, so this script enforces the
- * lock instead.
+ * Loaded into every Node process under Wine. Windows refuses to read bytes that are locked through another handle, and
+ * Node reports this as EBUSY. Wine maps each such lock to a Linux lock but still allows reads, so this script enforces
+ * the lock instead.
  */
 import { ChildProcess } from 'node:child_process'
 import fs from 'node:fs'

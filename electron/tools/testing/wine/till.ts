@@ -21,7 +21,7 @@ export interface WineTill extends WineProgram {
   /** Creates the admin and the small venue in a new data folder, and signs in. */
   setUp(): Promise<void>
   signIn(): Promise<void>
-  /** Sells one seat of the small venue for cash. @returns the order's id */
+  /** Sells one seat in the small venue for cash. @returns the order's id */
   sell(seat: number): Promise<string>
 }
 

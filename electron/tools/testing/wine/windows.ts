@@ -11,7 +11,7 @@ import { type ProgramExit, startProgram, type WineProgram } from './program'
 
 type Environment = Record<string, string>
 
-/** A Wine prefix containing the unpacked zip. Node programs always run in it with strict Windows file locking. */
+/** A Wine prefix containing the unpacked zip. Its Node programs always run with strict Windows file locking. */
 export class Windows {
   readonly prefix = join(tmpdir(), `box-office-wine-${randomUUID()}`)
   /** The unpacked zip. Its files are hard links, so replace a file instead of writing to it. */
@@ -53,12 +53,12 @@ export class Windows {
     return [win32.join(this.packageFolder, 'runtime', 'node.exe'), ...args]
   }
 
-  /** The command line of `ticketcd-box-office`. */
+  /** The command line that runs `ticketcd-box-office`. */
   command(...args: string[]): string[] {
     return this.node(win32.join(this.packageFolder, 'out', 'main', 'command.js'), ...args)
   }
 
-  /** Compiles a TypeScript file of the project. @returns the command line that runs it with the packaged Node and libraries */
+  /** Compiles one of the project's TypeScript files. @returns the command line that runs it with the packaged Node and libraries */
   async script(source: string, ...args: string[]): Promise<string[]> {
     const folder = win32.join(this.packageFolder, 'scripts')
     return this.node(win32.join(folder, basename(await bundle(source, this.path(folder)))), ...args)

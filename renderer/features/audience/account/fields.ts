@@ -3,7 +3,7 @@ import { text } from '../words'
 
 const shortestPassword = 8
 
-/** Avoid the `email` input type, because browsers rewrite a domain containing an umlaut as it is typed. */
+/** Avoid the `email` input type, because browsers rewrite domains that contain an umlaut while the user is typing. */
 export const emailField = {
   inputMode: 'email',
   autoComplete: 'email',

@@ -78,7 +78,7 @@ export const OwnData = () => (
   </Columns>
 )
 
-/** A download is useless on the foyer kiosk and would be left on it, so the kiosk sends the customer to the counter. */
+/** A download is useless on the foyer kiosk and would be left behind, so the kiosk sends the customer to the counter. */
 function Export() {
   const isOwnScreen = useWelcome().at === 'network'
   const say = text.data

@@ -15,7 +15,7 @@ function eventBehind(): string | undefined {
   return 'eventId' in view ? view.eventId : basket?.lines.at(-1)?.eventId
 }
 
-/** Returns to the event that the customer came from or has in their basket, or otherwise to their account. */
+/** Returns to the event that the customer came from or has in their basket. If there is none, opens their account. */
 export function goBack(): void {
   const eventId = eventBehind()
   useVisit.setState({ chosenPassword: undefined })
@@ -37,7 +37,10 @@ export const sendCode = ({ purpose, email }: CodePrompt, password?: string) =>
     ? boxOffice.sendAddressCode({ email, password })
     : boxOffice.sendPasswordCode({ email, language: useWindow.getState().language })
 
-/** Requests a code and shows its field, even if it is too soon to send another code, since the previous one is still valid. */
+/**
+ * Requests a code and shows the code field. The field appears even if it is too soon to send another code, since the
+ * previous one is still valid.
+ */
 export async function askForCode(asked: CodePrompt, password?: string): Promise<void> {
   const { guests } = useWindow.getState()
   const pause = await sendCode(asked, password).then(

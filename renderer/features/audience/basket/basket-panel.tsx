@@ -18,11 +18,11 @@ import { repriced, without } from './requests'
 interface WithBasketProps {
   /** Rendered above the basket. Keeps the panel open even when the basket is empty. */
   top?: ReactNode
-  /** The ticket types of the event on screen. Its tickets can be switched to another price in the basket. */
+  /** The ticket types of the event on screen. Tickets for this event can be switched to another price in the basket. */
   types?: readonly TicketType[]
   /** A warning to show the customer before they pay. */
   warning?: string | false
-  /** The screen needs the full height of a phone, so the ticket list collapses. */
+  /** Whether the screen needs the full height of a phone. If so, the ticket list collapses. */
   needsRoom?: boolean
   children: ReactNode
 }

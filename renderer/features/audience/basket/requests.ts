@@ -1,4 +1,4 @@
-/* Each function takes the basket's current tickets, and returns its complete desired contents after one touch. */
+/* Each function takes the basket's current tickets and returns everything that the basket should contain after one touch. */
 import type { CustomerTicket } from '#shared/audience/contract'
 import type { Price, TicketType } from '#shared/events/event'
 import { seatOf } from '#shared/halls/place-label'

@@ -6,7 +6,7 @@ import { useScans } from '../../../ui/scanner/use-scans'
 import { collect } from '../state/service'
 import { leave, useVisit } from '../state/visit'
 
-/** A scanner reads a code repeatedly while it is held in front of it. */
+/** A scanner keeps reading a code for as long as the customer holds it there. */
 const sameScanMs = 5_000
 
 const codesIn = ({ codes }: ScannerBurst) => readingsOf(codes[0] ?? []).map(({ text }) => text.slice(0, 400))

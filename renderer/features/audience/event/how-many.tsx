@@ -10,7 +10,7 @@ import type { KioskSale } from './use-inventory'
 
 const counts = [1, 2, 3, 4, 5]
 
-/** One-touch selection of the best available places, using the first ticket type that has enough, at its standard price. */
+/** Selects the best available places with one touch. Uses the first ticket type that has enough places, at its standard price. */
 export function HowMany({ sale, onBest }: { sale: KioskSale; onBest(isSeated: boolean): void }) {
   const { placesAtMost } = useWelcome().rules
   const { event, stocks, lines } = sale

@@ -16,11 +16,17 @@ function firstRow({ plan, board, lines }: KioskSale): number {
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
 
-/** An alternative to the seating plan. The customer picks a section and row, and sees its available seats from left to right. */
+/**
+ * An alternative to the seating plan. The customer picks a section and row, and sees the row's available seats from left
+ * to right.
+ */
 export function SeatList({ sale, onSeat }: SeatsProps) {
   const { plan, board } = sale
   const [chosen, setChosen] = useState(() => firstRow(sale))
-  /** The seat just touched stays in the list and keeps the focus while it is no longer available but not yet in the basket. */
+  /**
+   * A seat that was just touched becomes unavailable before it reaches the basket. Meanwhile it stays in the list and
+   * keeps the focus.
+   */
   const [touched, setTouched] = useState<number>()
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))

@@ -17,7 +17,7 @@ import { Swatch } from './prices'
 import type { SeatsProps } from './seats'
 import type { KioskSale } from './use-inventory'
 
-/** The hit radius of a touch around a seat's centre, in pitches. */
+/** How far a touch can be from a seat's centre and still hit it, in units of seat spacing. */
 const hitReach = 0.7
 
 /** The counter's seating plan, adapted for touch. A touch selects a seat, or zooms in if the seats are too small to hit. */

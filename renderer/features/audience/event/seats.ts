@@ -28,7 +28,7 @@ export function noteOn({ plan }: KioskSale, index: number): string {
   return [kind, named(marksOf(plan, index).viewNote ?? '')].filter(Boolean).join(': ')
 }
 
-/** A second touch on a seat within this time is treated as accidental, and does not deselect it. */
+/** A second touch on a seat within this time is treated as accidental, and does not deselect the seat. */
 const doubleTouchMs = 500
 let last = { index: -1, at: 0 }
 

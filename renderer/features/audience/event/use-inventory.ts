@@ -29,7 +29,7 @@ export function useInventory(eventId: string): PlannedInventory | 'gone' | undef
   return inventory
 }
 
-/** A ticket type with its number of available places, and the colour of its seats if it has any. */
+/** A ticket type with the number of places available and, if it has seats, their colour. */
 export interface Stock extends TicketOffer {
   left: number
   colour: number | undefined

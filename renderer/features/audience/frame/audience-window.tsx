@@ -22,7 +22,7 @@ import { StillThere } from './still-there'
 /** Two touches within this time and distance are treated as an accidental double tap. */
 const double = { withinMs: 500, withinPx: 24 }
 
-/** Records the customer's last activity, and ignores the second half of a double tap if it would hit a different element. */
+/** Records the customer's last activity. Ignores the second tap of a double tap if it would hit a different element. */
 function useTouches(): void {
   useEffect(() => {
     const ending = new AbortController()
@@ -45,7 +45,7 @@ function useTouches(): void {
 
     function onSign({ type }: Event) {
       if (type === 'keydown') last = undefined
-      // While the "still there" prompt is open, only answering it resets the timer.
+      // While the "still there" prompt is open, the timer is reset only by answering the prompt.
       if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
     }
 
@@ -59,7 +59,7 @@ function useTouches(): void {
 const stripLook =
   'flex items-center gap-3 border-warn-line border-b bg-warn-soft px-3 py-2 font-normal sm:px-5 sm:text-tender sm:font-normal'
 
-/** The single notice above the screen, which reports that the till is unreachable or explains why the last touch failed. */
+/** The single notice above the screen. It reports that the till is unreachable or explains why the last touch failed. */
 function Notices() {
   const isCutOff = useConnection(state => state.status !== 'connected')
   const notice = useVisit(state => state.notice)

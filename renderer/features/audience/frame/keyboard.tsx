@@ -30,7 +30,7 @@ function enter(field: HTMLInputElement) {
   else field.form?.requestSubmit()
 }
 
-/** An on-screen keyboard for kiosks without a physical one. It does not take the focus from the field. */
+/** An on-screen keyboard for kiosks without a physical one. It does not take the focus away from the field. */
 export function Keyboard() {
   const field = useField()
   return field && <Keys key={field.id} field={field} />

@@ -20,7 +20,7 @@ export interface IdleStatus {
   service: KioskServiceState['is'] | undefined
 }
 
-/** The next timeout and when it occurs. `askAt` is omitted if nothing would be lost. All times use the same clock. */
+/** The next timeout and when it occurs. `askAt` is omitted if the timeout would lose nothing. All times use the same clock. */
 export type KioskTimeout = { of: 'visit' | 'basket'; at: number; askAt?: number }
 
 export function nextEnding(status: IdleStatus): KioskTimeout | undefined {
@@ -29,7 +29,7 @@ export function nextEnding(status: IdleStatus): KioskTimeout | undefined {
     deadlineAt === undefined || service
       ? undefined
       : { of: 'basket', at: deadlineAt, askAt: deadlineAt - askBeforeMs }
-  // There is no queue for a customer's own phone, so only the basket expires.
+  // No one is queuing to use a customer's own phone, so only the basket expires.
   if (!isShared) return ofBasket
   if (service === 'working' || touchedAt === undefined) return undefined
   if (service === 'printed' || service === 'slip') return { of: 'visit', at: touchedAt + afterPaperMs }

@@ -101,7 +101,7 @@ function Question({ ending, loses, stay }: TimeoutPromptProps) {
   )
 }
 
-/** Plays a short tone, in case the customer is looking for their card rather than at the screen. */
+/** Plays a short tone, in case the customer is looking for their card and not watching the screen. */
 function chime() {
   const audio = new AudioContext()
   const tone = new OscillatorNode(audio, { frequency: 660 })

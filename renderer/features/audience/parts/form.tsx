@@ -10,7 +10,7 @@ interface InputProps extends ComponentProps<'input'> {
   onValue(value: string): void
 }
 
-/** A single-line text input. On the foyer kiosk, the browser does not save its value and the on-screen keyboard is used. */
+/** A single-line text input. On the foyer kiosk, it uses the on-screen keyboard and the browser does not save its value. */
 export function Input({ onValue, className, ...rest }: InputProps) {
   const isShared = useWelcome().at === 'foyer'
   // Browsers offer to save the contents of password fields, so the foyer kiosk uses a masked text field instead.

@@ -6,7 +6,10 @@ import { useRefresh } from '../state/refresh'
 import { boxOffice } from '../state/visit'
 import { OwnOrder } from './own-order'
 
-/** Shows a live view of the order for a code, or nothing if it is not found. @param known is shown until the first response */
+/**
+ * Shows a live view of the order with this code, or nothing if there is no such order. @param known the order to show
+ * until the first response arrives
+ */
 export function FoundOrder({ code, known }: { code: string; known?: CustomerOrder }) {
   // Do not retry a refused code, because the till would treat that as guessing.
   const isRefused = useRef(false)

@@ -23,7 +23,7 @@ function statusOf({ status, reservedUntil, hasRunOut, performances, lines, dueBa
 
 interface OrderCardProps {
   order: CustomerOrder
-  /** The customer will continue at the counter, which needs the order's number rather than its code. */
+  /** The customer will continue at the counter, where staff need the order's number rather than its code. */
   isForCounter?: boolean
   children?: ReactNode
 }

@@ -74,7 +74,7 @@ function Row({ line, currency, isGone }: { line: CustomerTicket; currency: strin
   )
 }
 
-/** Shows one code at a time, so that the door scanner cannot read an adjacent one. */
+/** Shows one code at a time, so that the door scanner cannot read the wrong one. */
 function DoorTickets({ tickets }: { tickets: CustomerOrder['lines'] }) {
   const [wanted, show] = useState(0)
   const last = tickets.length - 1

@@ -7,10 +7,10 @@ import { useEvents } from '../state/open-window'
 import { go } from '../state/visit'
 import { dayOf, money, named, text, timeOf } from '../words'
 
-/** A card shows the number of places left once it falls to this threshold. */
+/** A card shows the number of places left once that number falls to this threshold. */
 const fewPlaces = 12
 
-/** Events of one type share a colour, as the posters of a series do. The golden angle keeps the hues apart. */
+/** Events of the same type share a colour, like the posters for a series. The golden angle keeps the hues apart. */
 function posterOf(typeNumber: number): string {
   const hue = 300 + typeNumber * 137.5
   return `linear-gradient(135deg, oklch(0.44 0.11 ${hue}), oklch(0.28 0.07 ${hue + 20}))`

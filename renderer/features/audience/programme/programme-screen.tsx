@@ -49,7 +49,7 @@ export function ProgrammeScreen() {
   )
 }
 
-/** The till searches names, descriptions and dates. The page also matches event names as shown in the customer's language. */
+/** The till searches names, descriptions and dates. The page also searches the event names in the customer's language. */
 function useMatches(words: string, eventCount: number): (listed: ProgrammeItem) => boolean {
   const { answer } = useRead(
     async () => (words ? new Set((await boxOffice.search({ text: words })).eventIds) : undefined),

@@ -4,11 +4,12 @@ import { accountPath, eventPath } from '#shared/audience/links'
 export type KioskView =
   | { is: 'programme' | 'collect' | 'account' }
   | { is: 'event'; eventId: string }
-  /** Signing in before returning to an event. */
+  /** The sign-in view, which returns to an event afterwards. */
   | { is: 'sign-in'; eventId: string }
   /**
-   * Entering an emailed code. As a view, it is stored in the browser history and survives a reload on a phone. `name` is
-   * the name entered for a new account, and `backTo` is the id of the event that the customer came from.
+   * The view for entering an emailed code. Like other views, it is stored in the browser history and survives a reload on
+   * a phone. `name` is the name entered for a new account, and `backTo` is the id of the event that the customer came
+   * from.
    */
   | { is: 'code'; purpose: CodePurpose; email: string; name?: string; backTo?: string | undefined }
 
@@ -17,7 +18,7 @@ export function pathOf(view: KioskView): string {
   return view.is === 'account' ? accountPath : '/'
 }
 
-/** The view saved in this browser history entry, or otherwise the one that its URL specifies. */
+/** The view saved in this browser history entry, or otherwise the view that the URL specifies. */
 export function addressedView(): KioskView | undefined {
   if (history.state) return history.state
   const asked = new URLSearchParams(location.search)

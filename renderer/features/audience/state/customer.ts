@@ -65,7 +65,7 @@ export async function readLists(): Promise<void> {
   } catch (failure) {
     if (own !== turn) return
     if (!(failure instanceof Disconnected)) return tellFailure(failure)
-    // The page already shows that it is disconnected, and a notice would linger after it reconnects.
+    // Wait silently: the page already shows that it is disconnected, and a notice would linger after reconnecting.
     await connected(new AbortController().signal)
     if (own === turn) void readLists()
   }

@@ -11,7 +11,7 @@ import { recall, remember } from './on-phone'
 import { keepRefreshing } from './refresh'
 import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit, useWindow } from './visit'
 
-/** The programme's events by id. Undefined until loaded. */
+/** The programme's events, keyed by id. Undefined until loaded. */
 export const useEvents = create<{ events?: ReadonlyMap<string, KioskEvent> }>(() => ({}))
 
 /** Poll the welcome data, which has no feed. A manager may change the rules or devices while the page stays open for days. */
@@ -66,7 +66,7 @@ function followProgramme() {
   })
 }
 
-/** Keeps the kiosk's screen from going dark. The browser drops the lock whenever the page is hidden. */
+/** Keeps the kiosk's screen from going dark. The browser releases the wake lock whenever the page is hidden. */
 function keepScreenOn(): void {
   let hasAsked = false
   function ask() {

@@ -42,7 +42,7 @@ function failed(failure: unknown): KioskServiceState | undefined {
   return undefined
 }
 
-/** Places the order, unless a pending request has changed the basket since the customer saw it. */
+/** Places the order, unless a pending request has changed the basket since the customer last saw it. */
 function order(send: (input: Parameters<typeof boxOffice.buy>[0]) => Promise<KioskServiceResult>) {
   const seen = useVisit.getState().basket
   return serve(async () => {

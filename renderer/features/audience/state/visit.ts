@@ -15,7 +15,7 @@ import { recall, remember } from './on-phone'
 /** The till's procedures that are available to this page. */
 export const boxOffice: TerminalClient['audience'] = terminal.audience
 
-/** The state of the full-window overlay, from the touch on "Pay" until the customer has finished. */
+/** The state of the full-window overlay, from when the customer touches "Pay" until they have finished. */
 export type KioskServiceState =
   | { is: 'working' | 'lost' }
   /** `slip`: reserved, with the code printed. `reserved`: the code is only shown on screen. */
@@ -25,13 +25,13 @@ export type KioskServiceState =
       mailedTo?: string | undefined
     }
 
-/** All the page's state for the current customer. It is reset to `nobody` for the next one. */
+/** All the page's state for the current customer. It is reset to `nobody` for the next customer. */
 export interface KioskState extends KioskVisit {
   view: KioskView
   filter: Filter
   /** When the basket expires, on the `performance.now()` clock. */
   deadlineAt?: number
-  /** The time of the customer's last touch or key press, on the same clock. */
+  /** The time of the customer's last touch or key press, on the `performance.now()` clock. */
   touchedAt?: number
   service?: KioskServiceState | undefined
   /** The password entered for a new account that is awaiting its code. It is never persisted. */
@@ -45,8 +45,8 @@ const nobody: KioskState = { view: { is: 'programme' }, filter: noFilter }
 export const useVisit = create<KioskState>(() => nobody)
 
 /**
- * State that persists between customers. `guests` counts the customers, so that each gets fresh screens and never sees a
- * response meant for another.
+ * State that persists between customers. `guests` counts the customers, so that each one gets fresh screens and never
+ * sees a response meant for someone else.
  */
 export const useWindow = create<{ welcome?: KioskWelcome; language: Language; guests: number }>(() => ({
   language: 'en',
@@ -86,7 +86,7 @@ export async function showIn(language: Language, welcome = useWindow.getState().
   useWindow.setState({ language, ...(welcome && { welcome }) })
 }
 
-/** Stores the venue's name, rules and devices. The page uses the default language until a customer touches it. */
+/** Stores the venue's name, rules and devices. The page uses the default language until a customer touches the screen. */
 export function takeWelcome(welcome: KioskWelcome): Promise<void> {
   // The till has been updated.
   if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()
@@ -112,8 +112,8 @@ export function leave(): void {
   if (welcome?.at === 'network') history.replaceState(null, '', '/')
   boxOffice
     .leave({})
-    // Without a connection, a kiosk visit has already ended, and a phone discards its saved visit so that it cannot be
-    // resumed.
+    // If there is no connection, a kiosk visit has already ended. A phone discards its saved visit to prevent it from
+    // being resumed.
     .catch(() => isInFoyer() || remember('visit', ''))
     .finally(() => leaving--)
 }

@@ -68,7 +68,10 @@ export function PreviewStep(chosen: BackupToPreview) {
   )
 }
 
-/** Warns of a newer backup. While the venue is down, there is no guarantee that a journal covers everything in it. */
+/**
+ * Warns that a newer backup exists. While the venue is down, there is no guarantee that a journal covers everything in
+ * that backup.
+ */
 function NewerBackups({ folder, name }: BackupToPreview) {
   const { answer } = useRead(() => terminal.rescue.backups({ folder }))
   const when = useWhen()

@@ -17,7 +17,7 @@ import { Frame } from './frame'
 
 const askEveryMs = 500
 
-/** Polls for progress, because no feed survives the till's restart. The result keeps changing as late tills report. */
+/** Polls for progress, because no feed survives the till's restart. The result keeps changing as more tills report their sales. */
 function useProgress(restoreId: string): RestoreProgress {
   const [progress, setProgress] = useState<RestoreProgress>({ is: 'running', step: 'checking' })
   useEffect(() => {
@@ -27,7 +27,7 @@ function useProgress(restoreId: string): RestoreProgress {
         await terminal.rescue.progress({ restoreId }).then(
           next => setProgress(last => (last.is === 'done' && next.is !== 'done' ? last : next)),
           (error: unknown) => {
-            // The application has been restarted since. The Backups page shows the outcome of the restore.
+            // The application has restarted in the meantime. The Backups page shows the outcome of the restore.
             if (isRefusal(error, 'NOT_FOUND')) setRestoreGuide(null)
             else if (!isCallFailure(error)) throw error
           },

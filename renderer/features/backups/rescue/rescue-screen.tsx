@@ -20,7 +20,7 @@ const rebuild = async () => void (await terminal.rescue.rebuild())
 export function RescueScreen({ why }: { why: Message }) {
   const { state, answer } = useRead(look)
   const nodes = answer?.nodes ?? []
-  /** If all nodes are intact, their data is not the cause. */
+  /** If all nodes are intact, their data is not the cause of the failure. */
   const isWhole = nodes.every(({ data }) => data === 'whole')
   const best = nodes.find(({ data }) => data !== 'none')
   return (

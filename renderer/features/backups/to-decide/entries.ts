@@ -18,12 +18,12 @@ export interface RecoveryConflictEntry {
   customer?: string
   bought?: string
   money?: string[]
-  /** Absent if it can be recovered. */
+  /** Why the item cannot be recovered. Absent if it can be. */
   why?: string | undefined
   locked: string[]
-  /** How it can still be recovered. */
+  /** How the item can still be recovered. */
   remedy?: string | undefined
-  /** What to do after writing it off. Until then it may still be recovered automatically, along with its payment. */
+  /** What to do after writing the item off. Until then, it may still be recovered automatically, along with its payment. */
   afterDone: string
 }
 
@@ -82,7 +82,7 @@ export function orderEntry(order: LostOrder): RecoveryConflictEntry {
 export function conflictEntry(conflict: Conflict, names: Review['names']): RecoveryConflictEntry {
   const { topic, name = '', money, moved, action = '', actor = '', at, terminalId } = conflict
   const locks = conflict.locks.map(lockOn)
-  // A person is stored by username, and an import by its id.
+  // A person is identified by username, and an import by id.
   const which =
     topic === 'person'
       ? names[name]

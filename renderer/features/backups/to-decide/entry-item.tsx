@@ -20,7 +20,7 @@ interface EntryProps {
   onDone(): Promise<void>
 }
 
-/** One unresolved item. Writing it off cannot be undone, so it asks for confirmation with the focus on No. */
+/** One unresolved item. A write-off cannot be undone, so the user must confirm it, and No has the focus. */
 export function EntryItem({ entry, order, onRecover, onDone }: EntryProps) {
   const { name, why, locked, remedy, money = [] } = entry
   const timeZone = useTimeZone()

@@ -40,7 +40,7 @@ export function ToDecide({
         if (!isRefusal(failure, 'NOT_BROUGHT_BACK')) throw failure
       })
   })
-  /** Keep the advice for written-off items visible, since most of it is followed afterwards. */
+  /** Keep the advice visible after an item is written off, since that is when most of it applies. */
   const [givenUp, setGivenUp] = useState<
     (RecoveryConflictEntry & { id: string; order?: LostOrder | undefined })[]
   >([])

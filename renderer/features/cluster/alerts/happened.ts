@@ -7,15 +7,16 @@ import { warningsOf } from './warnings'
 
 /** A message for the venue's admin, shown on any screen. */
 export interface Alert {
-  /** A later alert with the same `about` replaces this one. */
+  /** An alert is replaced by any later alert that has the same `about` value. */
   about: string
   tone: 'ok' | 'warn' | 'danger'
   says: string
 }
 
 /**
- * The alerts for a change between two till statuses. Empty during start-up or if there was no previous status.
- * @param isShared the venue's computers form the cluster, so `happenedToComputers` reports the unreachable ones
+ * The alerts for a change from one till status to the next. Empty during start-up or if there was no previous status.
+ * @param isShared whether the venue's computers form the cluster, in which case `happenedToComputers` reports the
+ * unreachable ones
  */
 export function happened(
   before: TerminalStatus | undefined,
@@ -43,7 +44,7 @@ export function happened(
   return alerts
 }
 
-/** Alerts for other data-holding computers that became unreachable or came back online. */
+/** The alerts raised when other computers that store data become unreachable or come back online. */
 export function happenedToComputers(before: Topology | undefined, after: Topology | undefined): Alert[] {
   const text = appText.alerts
   const known = holdersOf(before)

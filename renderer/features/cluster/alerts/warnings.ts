@@ -4,7 +4,7 @@ import { foundAt } from '../health/findings'
 
 /** A problem that needs an admin but does not stop selling. */
 export interface Warning {
-  /** Identifies the warning, even when the figures in its sentence change. */
+  /** Identifies the warning, even when the figures in its text change. */
   about: string
   says: string
 }

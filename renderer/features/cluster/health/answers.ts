@@ -19,16 +19,16 @@ export interface HealthAnswer {
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
-/** A forecast beyond this is too uncertain to give as a figure. */
+/** A forecast beyond this many days is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
-/** Backups are hourly while a till's own cluster runs, and at least daily otherwise. */
+/** Backups are hourly while a till runs its own cluster, and at least daily otherwise. */
 const oldBackupMs = 26 * hourMs
-/** A till writes every few seconds, so an older write is stale. */
+/** A till writes every few seconds, so a write older than this is stale. */
 const oldWriteMs = 10_000
 /** A cashier notices confirmations slower than this. */
 const slowConfirmationMs = 250
 
-/** @param phase this till's phase, as the chip on every screen shows it */
+/** @param phase this till's phase, as shown in the status chip */
 export function canSell(
   health: ClusterHealth,
   phase: TerminalStatus['phase'] | undefined,
@@ -58,7 +58,7 @@ export function canSell(
   return { question, value: text.yes, evidence, tone: 'ok' }
 }
 
-/** @param nodesAt the till whose application runs the nodes */
+/** @param nodesAt the till that runs the nodes */
 export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnswer {
   const { question, ...text } = healthText.mayFail
   const { voters: all, needed } = quorumOf(health.nodes)

@@ -14,7 +14,7 @@ import { canBeDone } from '../maintenance/tasks'
 
 const text = healthText.drill
 
-/** The leader failure drill, and the result of the last one. Only the till that runs the nodes can stop a node. */
+/** The leader failure drill, and the result of the last run. Only the till that runs the nodes can stop a node. */
 export function DrillCard({ health }: { health: ClusterHealth }) {
   const { nodes, task, mayFail, runBy, mayMaintain } = health
   const { state, busy, run } = useAction(beginClusterTask)

@@ -115,7 +115,10 @@ function EventRow({ event, timeZone }: { event: ClusterEvent; timeZone: string }
   )
 }
 
-/** Asks the browser for permission to notify while its window is hidden. The desktop application always has it. */
+/**
+ * Asks the browser for permission to show notifications while the window is hidden. The desktop application always has
+ * this permission.
+ */
 function NotifyMe() {
   const [permission, setPermission] = useState(() =>
     'Notification' in window ? Notification.permission : undefined,

@@ -11,7 +11,7 @@ export const remedies: Partial<Record<ClusterFinding['is'], { helps: ClusterTask
     'much-unused': { helps: 'make-room' },
   }
 
-/** The findings, the most urgent first, each with the nodes it concerns. */
+/** The findings, most urgent first, each with the affected nodes. */
 export function foundAt(
   nodes: readonly { name: string; findings?: readonly ClusterFinding[] | undefined }[],
 ) {

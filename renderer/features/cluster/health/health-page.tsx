@@ -20,7 +20,7 @@ import { ToDoCard } from './to-do-card'
 
 const shownForMs = 30 * 60_000
 
-/** The progress and result of reclaiming space. A failure is shown with its problem under "To do now". */
+/** The progress and result of reclaiming space. A failure is shown under "To do now", next to the problem it was meant to fix. */
 function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
   const now = useNow(60_000)
   const isShown = task && (isMakingRoom(task) || (task.room && now - Date.parse(task.since) < shownForMs))
@@ -94,7 +94,7 @@ function Health({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** The age of the data shown, which stops updating without a connection to the till. */
+/** The age of the data shown. The data stops updating when there is no connection to the till. */
 function Measured({ at }: { at: string }) {
   const now = useNow(1_000)
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')

@@ -28,7 +28,7 @@ function stateOf(
 export interface NodeCardProps {
   node: ClusterNode
   points: readonly NodePoint[]
-  /** Also show the figures for etcd experts. */
+  /** Whether to also show the figures meant for etcd experts. */
   isAdvanced: boolean
   /** A maintenance task has deliberately paused the node. */
   isPausing?: boolean
@@ -40,7 +40,8 @@ export function NodeCard({ node, points, isAdvanced, isPausing = false }: NodeCa
   const { tone, state } = stateOf(node, isPausing)
   const host = endpoint === undefined ? computer : new URL(endpoint).hostname
   const isHere = host === '127.0.0.1' || host === 'localhost'
-  // Such a venue reaches every node through a local port, so neither the address nor its errors are informative.
+  // When the venue's computers form the cluster, every node is reached through a local port, so its address and
+  // connection errors are not informative.
   const isShared = useComputers(({ topology }) => topology?.isShared)
   const details = [isShared ? undefined : isHere ? text.thisComputer : host, version && `etcd ${version}`]
   return (

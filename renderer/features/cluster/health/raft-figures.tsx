@@ -7,7 +7,7 @@ const { raft: text, unknown, none } = healthText
 /** A node's figures in etcd's own terms, for troubleshooting. */
 export function RaftFigures({ node }: { node: ClusterNode }) {
   const { endpoint, commitMs, peerMs, dbSizeBytes, alarms, memberId } = node
-  // If the node reports its metrics, a missing time means that it had nothing to time.
+  // If the node reports its metrics, a missing timing means that there was nothing to measure.
   const missing = node.quotaBytes === undefined ? unknown : none
   const rows = {
     [text.commit]: commitMs === undefined ? undefined : duration(commitMs),

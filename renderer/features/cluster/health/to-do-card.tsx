@@ -61,7 +61,7 @@ export function ToDoCard({ health }: { health: ClusterHealth }) {
   )
 }
 
-/** The progress of the task that fixes this item, or why it failed. */
+/** The progress of the task that fixes this item, or why the task failed. */
 function courseOf({ task }: ToDo, last: TaskState | undefined): string | undefined {
   if (!last || last.phase === 'done' || JSON.stringify(last.task) !== JSON.stringify(task)) return undefined
   const sentence = taskSentence(last)

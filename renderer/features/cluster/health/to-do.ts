@@ -31,13 +31,13 @@ export interface ToDo {
   next: string
   /** Selling has stopped, or would stop with the next failure. */
   isUrgent: boolean
-  /** The task that fixes it with one press, if any. */
+  /** The task that fixes the issue with one press, if any. */
   task?: ClusterTask
-  /** Otherwise, the page with more details. */
+  /** The page with more details, if there is no such task. */
   page?: 'maintenance' | 'backups' | 'integrity'
 }
 
-/** With less free disk space, a node may have no room for its next file. */
+/** With less free disk space than this, a node may have no room for its next file. */
 const leastFreeBytes = 1_000_000_000
 const urgent: readonly ClusterFinding['is'][] = ['full', 'silent', 'certificate', 'corrupt']
 
@@ -73,7 +73,7 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
   // The computers card gives a better explanation of why a node is unreachable.
   const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
-  // A write can fail because the cluster is full before the nodes report it.
+  // A write can fail for lack of space before the nodes report that the cluster is full.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })
   const isFull = found.some(({ is }) => is === 'full')
@@ -170,7 +170,7 @@ function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: Clust
   return [mayMaintain ? { ...item, next, page: 'backups' } : { ...item, next: healthText.onlyRoot }]
 }
 
-/** If there has never been a USB backup, the week is measured from the oldest backup. */
+/** If there has never been a USB backup, the one-week interval is measured from the oldest backup. */
 function atStick({ at, stickAt, lastBackup, mayMaintain }: ClusterHealth): ToDo[] {
   const isDue = Date.parse(at) - Date.parse(stickAt ?? lastBackup?.oldestAt ?? at) > stickDueMs
   return isDue && mayMaintain
@@ -197,7 +197,7 @@ function whatHelps(
     : { next, task: { task: 'make-room' } }
 }
 
-/** Clocks that are or may be wrong, which have to be corrected manually. */
+/** Clocks that are or may be wrong. They have to be corrected manually. */
 export const clocksToDo = (deviations: TerminalStatus['clockDeviations']): ToDo[] =>
   deviations.map(({ terminalId, aheadMs, isSure }) => {
     const { wrong, wrongNext, differ, differNext } = healthText.clocks

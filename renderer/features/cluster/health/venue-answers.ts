@@ -26,7 +26,7 @@ export function inComputers(
             tone: 'danger',
           }
         : sells,
-    // A failed node on the only computer is more urgent, so keep that answer.
+    // If the venue has only one computer, a failed node is more urgent, so keep the node-based answer.
     mayFail:
       !topology.isShared && !stop && mayFail.tone !== 'neutral'
         ? mayFail

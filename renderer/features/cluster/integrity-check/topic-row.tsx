@@ -9,7 +9,7 @@ import { keyPath, orderPath } from '../../../ui/paths'
 import { worded } from '../../../ui/text'
 import { integrityCheckText as text } from '../../../ui/text/later'
 
-/** One topic of an integrity check. Shows its figures if it passed, or otherwise the violations, their keys and what to do. */
+/** One topic of an integrity check. Shows the figures if it passed. Otherwise shows the violations, their keys and what to do. */
 export function TopicRow({ topic, result }: { topic: IntegrityCheckTopic; result: IntegrityCheckResult }) {
   const { holds, wrong, next } = text.topics[topic]
   const found = result.found[topic] ?? 0

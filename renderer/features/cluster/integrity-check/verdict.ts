@@ -22,6 +22,6 @@ export function verdictOf({
   if (!terminals) return { says: text.unasked, ...looks.warn }
   const unheard = terminals.silent.length
   if (unheard > 0) return { says: text.unheard(unheard), ...looks.warn }
-  // Gaps cannot be fixed, and a permanent warning would mask new ones.
+  // Gaps cannot be fixed, and a permanent warning about them would mask new problems.
   return { says: status ? text.wellButGaps : text.well, ...looks.ok }
 }

@@ -12,7 +12,7 @@ import { Results } from './results'
 
 const text = adminText.keyspace
 
-/** A read-only view of the cluster's keys: get, prefix or range, now or at a past revision. */
+/** A read-only view of the cluster's keys. Queries a key, prefix or range, at the current or a past revision. */
 export function KeyspacePage() {
   const [answer, setAnswer] = useState<KeyspaceQueryResult>()
   const { state, busy, run } = useAction(async (draft: QueryDraft) =>

@@ -30,7 +30,7 @@ export function askFor(draft: Partial<QueryDraft>): void {
 
 export type QueryProblems = Partial<Record<'key' | 'to' | 'revision', string>>
 
-/** The query's validation errors, by field. */
+/** The query's validation errors, keyed by field. */
 export function queryProblems({ kind, key, to, revision }: QueryDraft): QueryProblems {
   const text = adminText.keyspace
   const problems: QueryProblems = {}
@@ -41,7 +41,7 @@ export function queryProblems({ kind, key, to, revision }: QueryDraft): QueryPro
   return problems
 }
 
-/** The query in the form that the contract and `cli query` take. */
+/** Converts a draft to the format that the contract and `cli query` accept. */
 export function queryOf({ kind, key, to, revision, limit }: QueryDraft): KeyspaceQuery {
   const at = revision.trim() === '' ? {} : { revision: Number(revision) }
   if (kind === 'get') return { get: key, ...at }

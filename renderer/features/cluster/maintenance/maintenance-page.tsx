@@ -12,7 +12,7 @@ import { TaskCallout } from './task-callout'
 import { TaskRow } from './task-row'
 import { canBeDone, groups, type TaskName } from './tasks'
 
-/** The maintenance tasks. Each explains its effect on selling before it starts, and shows its progress. */
+/** The maintenance tasks. Each one explains its effect on selling before it starts, then shows its progress. */
 export function MaintenancePage() {
   const health = useCluster(state => state.health)
   useEffect(followCluster, [])

@@ -21,7 +21,7 @@ export interface TaskRowProps {
   onOpen(isOpen: boolean): void
 }
 
-/** One task. The first press shows its effect on selling, the second starts it. */
+/** One task. The first press shows its effect on selling, and the second starts it. */
 export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: TaskRowProps) {
   const words = text.tasks[name]
   return (

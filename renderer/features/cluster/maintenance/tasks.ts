@@ -23,7 +23,7 @@ const needs: Partial<Record<TaskName, RunBy>> = {
 
 export const canBeDone = (task: TaskName, runBy: RunBy): boolean => (needs[task] ?? runBy) === runBy
 
-/** During these tasks, each node in turn stops responding. */
+/** During these tasks, the nodes stop responding one at a time. */
 export const restsNodes: readonly TaskName[] = ['make-room', 'defragment']
 
 const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
@@ -35,7 +35,7 @@ const fits: Partial<Record<TaskName, (node: ClusterNode) => boolean>> = {
   'move-leader': node => node.role === 'follower',
 }
 
-/** The nodes that a task applies to, the best choice first; undefined for a task on the whole cluster. */
+/** The nodes that a task applies to, best choice first. Undefined for a task that applies to the whole cluster. */
 export function nodesFor(task: TaskName, nodes: readonly ClusterNode[]): ClusterNode[] | undefined {
   const isFit = fits[task]
   // A drill that kills a follower has little effect, so prefer the leader. For a replacement, prefer an unreachable node.

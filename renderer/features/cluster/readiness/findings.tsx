@@ -23,7 +23,7 @@ export function Findings() {
     setFindings((await terminal.readiness.look({})).findings),
   )
   useEffect(() => void run(), [run])
-  // The finding about sales already reports this.
+  // The "selling" finding already reports that the cluster is full.
   const isFull = findings?.some(({ about, state }) => about === 'selling' && state === 'full')
   const sorted = (findings ?? [])
     .filter(({ about }) => !isFull || about !== 'space')

@@ -5,7 +5,7 @@ import { floatingLook } from '../../../ui/floating-look'
 import { readinessText as text } from '../../../ui/text/later'
 import { Findings } from './findings'
 
-/** The button that runs the readiness checks before doors open. */
+/** The button that runs the readiness checks before the doors open. */
 export function ReadyButton() {
   return (
     <Popover.Root>

@@ -7,7 +7,7 @@ export const holdsData = ({ role, node }: VenueComputer): boolean => role !== 't
 export const areLinked = (one: VenueComputer, other: VenueComputer): boolean =>
   one.isOn && other.isOn && (one.reaches.includes(other.id) || other.reaches.includes(one.id))
 
-/** A line in the diagram, in a 100 × 100 box. `feeds` means that the leader replicates changes along it. */
+/** A line in the diagram, in a 100 × 100 box. `feeds` means that the leader replicates changes over this link. */
 export interface TopologyLink {
   id: string
   path: string

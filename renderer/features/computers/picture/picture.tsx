@@ -45,7 +45,7 @@ const strokes: Record<TopologyLink['state'], string> = {
   down: 'stroke-danger-fill opacity-60 [stroke-dasharray:3_7]',
 }
 
-/** The tiles also describe any missing link in text. */
+/** Draws the links. The tiles also describe any missing link in text. */
 function Wires({ wires }: { wires: TopologyLink[] }) {
   return (
     <svg

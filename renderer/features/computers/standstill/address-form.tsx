@@ -14,7 +14,7 @@ async function findInviter(host: string): Promise<void> {
   await terminal.access.startAgain()
 }
 
-/** Asks for the new address of a computer that has the data; the till verifies that it is the same computer. */
+/** Asks for the new address of a computer that has the data. The till verifies that it is still the same computer. */
 export function AddressForm({ isShared }: { isShared: boolean }) {
   const { field, action, submit, made } = useForm({
     blank: () => ({ host: '' }),

@@ -19,7 +19,10 @@ const text = standstillText
 /** How long a manager's password keeps the till unlocked. */
 const unlockedMs = 15 * 60_000
 
-/** The options for recovering from an outage fill the window, because the session may end and the till may stop meanwhile. */
+/**
+ * The options for recovering from an outage. They fill the window, because the session may end and the till may stop
+ * during recovery.
+ */
 export function RepairScreen() {
   const { topology, repair } = useComputers()
   const timeZone = useTimeZone()
@@ -31,7 +34,7 @@ export function RepairScreen() {
     return () => clearTimeout(timer)
   }, [isUnlocked])
   if (!topology?.stop) return null
-  // The computer checks for the other computers first, and only then reports that it is failing over.
+  // This computer looks for the other computers first, and only then reports that it is failing over.
   const stop: Stop = takeOver.busy ? { is: 'taking-over' } : topology.stop
   const address = topology.computers.find(({ isThis }) => isThis)?.address
   const code = (

@@ -75,7 +75,7 @@ function RepairLink({ words }: { words: string }) {
 
 const sellHere = async () => void (await terminal.standstill.sellHere())
 
-/** Asks whether the venue has resumed sales on another computer. Waiting has no side effects, so that choice can be undone. */
+/** Asks whether the venue has resumed sales on another computer. Choosing to wait has no side effects, so it can be undone. */
 function Answers({ names }: { names: string[] }) {
   const [waits, setWaits] = useState(false)
   const { state, busy, run } = useAction(sellHere)

@@ -38,7 +38,7 @@ export function stopWords(
   }
 }
 
-/** This computer no longer belongs to the venue, so any user may enter a join code. */
+/** Whether this computer no longer belongs to the venue. If so, any user is allowed to enter a join code. */
 export const needsCode = ({ is }: Stop): boolean => is === 'shut-out' || is === 'clone'
 
 /** Whether the outage will end without intervention. */

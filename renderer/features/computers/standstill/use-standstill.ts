@@ -10,7 +10,7 @@ export interface StandstillState {
   stop: Stop
 }
 
-/** Why the venue's computers cannot sell, once the outage is worth reporting. */
+/** Why the venue's computers cannot sell. Undefined until the outage is worth reporting. */
 export function useStandstill(): StandstillState | undefined {
   const topology = useComputers(({ topology }) => (topology?.stop ? topology : undefined))
   const isStarting = topology?.stop?.is === 'starting'

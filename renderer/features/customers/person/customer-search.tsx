@@ -17,7 +17,7 @@ interface CustomerSearchProps {
   onClose(): void
 }
 
-/** Enter selects the first result for the typed text. If the field is empty, it only moves the focus to the suggestions. */
+/** Enter selects the first result for the typed text. If the field is empty, Enter only moves the focus to the suggestions. */
 export function CustomerSearch({ label, without, offered = [], onChoose, onClose }: CustomerSearchProps) {
   const [typed, setTyped] = useState('')
   const { found, failure } = useCustomers(typed)

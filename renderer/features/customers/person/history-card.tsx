@@ -17,7 +17,7 @@ import { ordersText, customersText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useAnswer } from '../use-answer'
 
-/** All orders of a customer and their merged duplicates, newest first. */
+/** All orders placed by a customer or their merged duplicates, newest first. */
 export function HistoryCard({ username }: { username: string }) {
   const pageAfter = useCallback(
     (after?: string) => terminal.orders.find({ of: { by: 'buyer', username }, after }),

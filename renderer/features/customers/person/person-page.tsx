@@ -26,7 +26,7 @@ import { SubscriptionsCard } from './subscriptions-card'
 
 const column = 'grid min-w-0 grid-cols-1 content-start gap-3'
 
-/** The page for one customer. The URL of a duplicate shows the customer it was merged into. */
+/** The page for one customer. A duplicate's URL shows the customer that the duplicate was merged into. */
 export function PersonPage({ username }: { username: string }) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()

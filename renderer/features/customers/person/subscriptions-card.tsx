@@ -19,7 +19,7 @@ import { useForm } from '../../../ui/use-form'
 import { useNow } from '../../../ui/use-now'
 import { useAnswer } from '../use-answer'
 
-/** The events that a customer has subscribed to, and a form to add one. Use a different `key` for each customer. */
+/** The events that a customer has subscribed to, and a form to add a subscription. Use a different `key` for each customer. */
 export function SubscriptionsCard({ username, hasEmail }: { username: string; hasEmail: boolean }) {
   const labelOf = useEventLabel()
   const { answer, state, reload } = useAnswer(

@@ -21,7 +21,10 @@ const numbersShown = 8
 const newest = (numbers: readonly string[]) =>
   [...numbers.slice(0, numbersShown), ...(numbers.length > numbersShown ? ['…'] : [])].join(', ')
 
-/** Explains what an erasure deletes and keeps, then performs it. Afterwards the name exists only in this page's state. */
+/**
+ * Explains what an erasure deletes and keeps, then performs it. Afterwards the customer's name exists only in this page's
+ * state.
+ */
 export function ErasurePage({ username }: { username: string }) {
   const [operationId] = useState(newId)
   const [done, setDone] = useState<Erasure>()
@@ -37,7 +40,8 @@ export function ErasurePage({ username }: { username: string }) {
   const erasing = useAction(async () => {
     const told = await terminal.customerRecords.erase({ username, operationId })
     setSearched('')
-    // The result is empty if another till, or an earlier attempt whose response was lost, has already erased the data.
+    // The result is empty if the data was already erased, either by another till or by an earlier attempt whose response
+    // was lost.
     setDone(told.fields.length > 0 ? told : plan && { ...plan, at: told.at })
   })
   const erasure = done ?? plan

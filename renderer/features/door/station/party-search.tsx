@@ -67,7 +67,7 @@ export function PartySearch({
   const { parties = [] } = answer ?? {}
   const calledOff =
     answer?.calledOff?.filter(order => !parties.some(({ number }) => number === order.number)) ?? []
-  // If Enter is pressed before the results arrive, open the party when they do.
+  // If Enter is pressed before the results arrive, open the party as soon as it appears.
   const isEntered = isOpened && answer?.sought === typed
   const party = isEntered && !answer.isOldCode ? parties[at] : undefined
   const isCodeEntered = isEntered && answer.isOldCode
@@ -188,7 +188,10 @@ interface PartyProps extends Props {
   /** The tickets covered by a scanned barcode. The rest of the party have their own printed tickets. */
   only?: readonly string[] | undefined
   onBack(): void
-  /** Called when the usher types anything but the number of a person in this party. `begun` is the text before this key. */
+  /**
+   * Called when the usher types anything other than the number of a person in this party. `begun` is the text typed
+   * before this key press.
+   */
   onOther(begun: string): void
 }
 

@@ -19,7 +19,7 @@ export function PhoneScreen() {
     return () => clearTimeout(timer)
   }, [state])
   const lost = (!isConnected || stale === state) && text.lost.phone
-  // The `key` resets the screen, so that a scan for one performance cannot be undone at the next.
+  // The `key` resets the screen, so that a scan for one performance cannot be undone during the next performance.
   if (state)
     return (
       <div className="contents [&_kbd]:hidden">

@@ -26,7 +26,7 @@ export function Setup({ children, ...props }: SetupProps & { children: ReactNode
   const { choice, performances, isAlone, phoneAddresses } = props.state
   const maySet = mayCall('cashier', useUser()?.role) || isAlone
   usePageKeys({ Escape: choice && props.onDone })
-  // Intercept scans, whose keystrokes would otherwise change the form and submit it.
+  // Intercept scans, because their keystrokes would otherwise change the form and submit it.
   useScans(isLongerThanName, () => sound('stop'))
   return (
     <main className="mx-auto flex h-full max-w-4xl flex-col gap-3 overflow-y-auto p-4">

@@ -30,11 +30,11 @@ export const isThrough = ({ result }: DoorVerdict): boolean => result === 'admit
 export const isOfNumber = ({ result, seat }: DoorVerdict): boolean =>
   result === 'receipt' || (result === 'unpaid' && !seat)
 
-/** The number of other people covered by a party's shared barcode, once the first has been admitted. */
+/** The number of other people covered by a party's shared barcode, once the first person has been admitted. */
 export const companionsOf = ({ result, companions = [] }: DoorVerdict): number =>
   result === 'admitted' || result === 'already-in' ? companions.length : 0
 
-/** The verdict in a party that needs the usher's attention. */
+/** The first of a party's verdicts that needs the usher's attention, or otherwise the first verdict. */
 export const leading = (verdicts: readonly DoorVerdict[]) =>
   verdicts.find(one => !isThrough(one)) ?? verdicts[0]
 
@@ -47,7 +47,7 @@ const tunes: Record<Signal, { hertz: number[]; seconds: number; type: Oscillator
 
 let audio: AudioContext | undefined
 
-/** Initialises audio in advance, because doing so is too slow for a scan and phones allow it only on a touch or key press. */
+/** Initialises audio in advance. It is too slow to do during a scan, and phones allow it only on a touch or key press. */
 export function readySound(): AudioContext {
   audio ??= new AudioContext()
   if (audio.state !== 'running') audio.resume().catch(() => {})

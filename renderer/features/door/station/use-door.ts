@@ -28,7 +28,7 @@ export interface DoorAnswer extends DoorRequest {
 }
 
 const answerWithinMs = 3_000
-/** Green must time out, or it would admit the next customer after a failed scan. */
+/** The green light must time out, or it would appear to admit the next customer even if their scan failed. */
 const greenForMs = 8_000
 
 /** Returns the till's response, or undefined on failure or timeout. */
@@ -41,12 +41,12 @@ async function inTime<T>(call: Promise<T>) {
   return said
 }
 
-/** The last people this screen let through. `back` is the outcome of undoing that scan. */
+/** The last people that this screen let through. `back` is the outcome of undoing their scan. */
 export interface LastPassage extends Pick<DoorAnswer, 'scanId' | 'way' | 'verdicts'> {
   back?: 'done' | 'unanswered' | 'overtaken'
 }
 
-/** Kept across a visit to the door's set-up page, unless a different performance is selected there. */
+/** Survives a visit to the door's set-up page, unless a different performance is selected there. */
 let kept: { eventId: string | undefined; last: LastPassage | undefined } | undefined
 
 /** Sends admission requests to the till and keeps the latest response. */
@@ -56,7 +56,7 @@ export function useAnswers(eventId: string | undefined) {
   useEffect(() => {
     kept = { eventId, last }
   }, [eventId, last])
-  /** Scans that may already have been admitted. A retry with the same id returns the original result, not "already in". */
+  /** Scans that may already have admitted someone. A retry with the same id returns the original result, not "already in". */
   const unanswered = useRef(new Map<string, string>())
   const asked = useRef(0)
 

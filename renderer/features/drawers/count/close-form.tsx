@@ -23,7 +23,7 @@ const text = drawerText.closing
 const closeKey = 'Alt+Z'
 const useUnsaved = unsavedDrafts<{ rest?: string; note?: string }>()
 
-/** Enter steps through the count but does not submit this form, because a closed shift cannot be reopened. */
+/** Enter moves through the count's fields but does not submit this form, because a closed shift cannot be reopened. */
 export function CloseForm({ shift, isRight, onAgain }: { shift: Shift; isRight: boolean; onAgain(): void }) {
   const { currency } = shift
   const [, navigate] = useLocation()

@@ -26,7 +26,7 @@ interface ComparisonProps {
   venue: DrawersState
   result: Extract<CountResult, { is: 'counted' }>
   onAgain(): void
-  /** Called when the expected totals have changed, so the same count must be compared again. */
+  /** Called when the expected totals have changed, which means that the same count must be compared again. */
   onBooked(): void
   /** Shown below the form. */
   children: ReactNode

@@ -65,9 +65,9 @@ export function CountPage({ venue, shift }: { venue: DrawersState; shift: Shift 
 
   const canSell = shift.drawer !== safe && shift.state !== 'counting'
   const isReminded = reminders > 0 && canSell
-  // Entering the first figure pauses the shift, so it can still be resumed. If pausing fails, submitting the count takes
-  // the tray out. The tray stays in while there is a card refund reminder, because that refund is posted to the shift in
-  // this till.
+  // Entering the first figure pauses the shift, so it can still be resumed. If pausing fails, the tray is taken out when
+  // the count is submitted. The tray stays in while a card refund reminder is pending, because that refund is posted to
+  // the shift in this till.
   const isTakenOut = useRef(shift.drawer === safe || shift.state !== 'open')
   function onType(part: Partial<CountDraft>) {
     change({ ...part, sent: undefined })

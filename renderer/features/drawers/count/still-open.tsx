@@ -22,7 +22,7 @@ import { mayPrint } from '../../paper/shown-job'
 
 const text = drawerText.stillOpen
 
-/** Lists unfinished work on a shift's tills. Each kind has a shortcut that resolves its first item. */
+/** Lists unfinished work on a shift's tills. Each kind of work has a shortcut that resolves its first item. */
 export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }) {
   const { openPayments, openRefunds = [] } = toCount
   const [, navigate] = useLocation()

@@ -10,7 +10,7 @@ const countDraft = z.object({
   isSum: z.boolean(),
   /** How many times the tray had been put into a till when the last figure was entered. */
   stints: z.number().optional(),
-  /** The submitted count. Resending it with the same id repeats the comparison without recording it twice. */
+  /** The submitted count. Resending it with the same id repeats the comparison without recording the count twice. */
   sent: z.object({ operationId: id, counted }).optional(),
 })
 export type CountDraft = z.infer<typeof countDraft>
@@ -19,7 +19,7 @@ const nameOf = ({ number, openedAt }: Shift) => `ticketcd.count.${number}.${open
 
 export const forgetCountDraft = (shift: Shift): void => localStorage.removeItem(nameOf(shift))
 
-/** The draft of a shift's count. It survives navigating to an order and restarting the application. */
+/** The draft of a shift's count. It is kept when the user opens an order or restarts the application. */
 export function useCountDraft(shift: Shift) {
   const { stints } = shift
   const name = nameOf(shift)

@@ -14,7 +14,10 @@ import { MovementForm } from '../movement-form'
 import { drawerAt } from '../rules/trays'
 import { useSinceClosing } from './use-since-closing'
 
-/** Corrects a closed shift with a movement on the safe, which now holds its takings, then offers to print the slip. */
+/**
+ * Corrects a closed shift by recording a movement for the safe, which now holds the shift's takings. Then offers to print
+ * the slip.
+ */
 export function Correction(props: {
   venue: DrawersState
   closing: Closing

@@ -7,7 +7,7 @@ import { statusOf } from './trays'
 
 type DrawerUser = Pick<SessionUser, 'username' | 'role'>
 
-/** The movement types that a user may record for a drawer. */
+/** The movement types that a user is allowed to record for a drawer. */
 export function movementKinds(
   { number, shift }: Drawer,
   { here }: DrawersState,
@@ -30,7 +30,7 @@ export function movementKinds(
 export const bringsCash = (kind: MadeKind, { number }: Drawer): boolean =>
   movementWays[kind].to === 'drawer' || (number === safe && movementWays[kind].to === 'safe')
 
-/** The actions that a user at this till may perform on a drawer. The terminal enforces the same rules. */
+/** The actions that a user at this till is allowed to perform on a drawer. The terminal enforces the same rules. */
 export function allowedWith(drawer: Drawer, venue: DrawersState, user: DrawerUser) {
   const { number, shift } = drawer
   const status = statusOf(drawer, venue)

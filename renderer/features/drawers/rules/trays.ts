@@ -20,7 +20,7 @@ export const drawerAt = ({ drawers }: DrawerContext, number: number): Drawer =>
 export const trayHere = (venue: DrawerContext): Drawer | undefined =>
   venue.here === undefined ? undefined : drawerAt(venue, venue.here)
 
-/** The most recently removed tray among those that were paused or counted at a till and are not yet closed. */
+/** The tray most recently removed from the given till, out of those that were paused or counted but are not yet closed. */
 export function trayLeftAt({ drawers }: DrawerContext, terminalId: string): Drawer | undefined {
   const leftAt = ({ shift }: Drawer) => lastStint(shift)?.to ?? 0
   return drawers

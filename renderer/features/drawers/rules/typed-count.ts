@@ -51,7 +51,7 @@ export function linesOf(
 const kindOf = (line: CashCountLine) =>
   line.is === 'piece' ? kindOfPiece(line.valueMinor, line.currency) : undefined
 
-/** Whether a note is rarely seen at a counter. The count starts on the line below these notes. */
+/** Whether a banknote is rarely seen at a counter. The count starts on the first line after the rare notes. */
 export const isRare = (line: CashCountLine): boolean => kindOf(line) === 'rare-note'
 
 /** Groups the lines into notes, coins and other, preserving their order. */

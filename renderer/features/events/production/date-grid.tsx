@@ -11,7 +11,7 @@ export interface GridDate {
   key: string
   local: string
   isChosen: boolean
-  /** The reason it cannot be changed. */
+  /** Why the date cannot be changed. */
   fixed?: string | undefined
   /** A warning about this date. */
   warning?: string | undefined

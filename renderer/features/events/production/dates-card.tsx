@@ -22,17 +22,17 @@ interface DatesCardProps {
   series: EventSeries
   dates: readonly GridDate[]
   problems: EventProblems
-  /** In the venue's time zone. */
+  /** Today's date in the venue's time zone. */
   today: string
   /** The number of upcoming performances in the production with this name. Undefined if there is no such production. */
   earlier: number | undefined
-  /** The form specifies when the sale opens. */
+  /** Whether the form specifies when the sale opens. */
   hasOpening: boolean
   doubt: string | undefined
   onSeries(series: EventSeries): void
 }
 
-/** Edits a production's date pattern, by typing or clicking, and previews the resulting dates. */
+/** Lets the user edit a production's date pattern by typing or clicking, and previews the resulting dates. */
 export function DatesCard(props: DatesCardProps) {
   const { series, dates, problems, doubt, today, earlier, hasOpening, onSeries } = props
   const pattern = readPattern(series.pattern)
@@ -122,7 +122,7 @@ export function DatesCard(props: DatesCardProps) {
   )
 }
 
-/** Enter in the pattern field moves to the next field, so that it cannot create forty unreviewed dates. */
+/** Enter in the pattern field only moves to the next field, so that one key press cannot create forty unreviewed dates. */
 function keepEnter(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return
   event.preventDefault()

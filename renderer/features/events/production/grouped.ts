@@ -7,7 +7,10 @@ export type EventRow = ManagedEvent & {
   isPerformance?: boolean
 }
 
-/** Collapses each production into one row, placed at its next performance. An `open` one is followed by its performances. */
+/**
+ * Collapses each production into one row, placed at its next performance. A production listed in `open` is followed by
+ * its performances.
+ */
 export function grouped(events: readonly ManagedEvent[], open: readonly string[]): EventRow[] {
   return [...groupedBy(events, productionOf)].flatMap(([productionId, performances]): EventRow[] => {
     const [next, second] = performances

@@ -23,7 +23,7 @@ export function bookingOf({ details, plan }: EventDraft, timeZone: string): Name
 export interface Kin {
   productionId: string | undefined
   performances: Scheduled[]
-  /** The production's events that do not refer to its id yet. */
+  /** The events in the production that do not refer to its id yet. */
   loners: string[]
 }
 

@@ -15,7 +15,7 @@ interface ReachFieldsProps {
   event: Event
   /** The other upcoming performances. */
   others: readonly Scheduled[]
-  /** The ids of the performances that lack a ticket being added in the form. */
+  /** The ids of the performances that lack one of the tickets being added in the form. */
   lacking: readonly string[]
   changes: ReturnType<typeof sharedChanges>
   reach: Reach

@@ -8,7 +8,7 @@ import { parted } from '../steps'
 
 /** Specifies which other performances the form's changes apply to. */
 export interface Reach {
-  /** Apply the text changes to all of them. */
+  /** Whether to apply the text changes to all the other performances. */
   words: boolean
   /** Add the new tickets to performances that have unpriced places. */
   gaps: boolean
@@ -67,7 +67,7 @@ export function sharedChanges(seen: EventDraft, wanted: EventDraft, fillsGaps = 
   }
 }
 
-/** The form's new tickets for places that previously had none. */
+/** The form's new tickets for places that previously had no ticket. */
 export function gapFillers(seen: EventDraft, wanted: EventDraft): NewTickets {
   const placesOf = ({ sells }: Pick<TicketDraft, 'sells'>) =>
     sells?.by === 'zones' ? sells.zones : [sells?.areaId]

@@ -31,9 +31,12 @@ export interface EventSeries {
   until: string
   /** The dates that were removed individually. */
   dropped: string[]
-  /** Each date goes on sale as long before its start as the first date does. Otherwise all dates go on sale together. */
+  /**
+   * If set, every date goes on sale the same length of time before its start as the first. Otherwise all dates go on sale
+   * together.
+   */
   isRolling?: boolean
-  /** The dates form a new production even though one with this name is already running. */
+  /** If set, the dates form a new production even though one with this name is already running. */
   isApart?: boolean
 }
 
@@ -71,7 +74,7 @@ export function withFirstDay(series: EventSeries): EventSeries {
   return { ...series, first: named.reduce((first, day) => (day < first ? day : first), run.dayAfter) }
 }
 
-/** Finds an excluded time that matches no performance, although there are performances on those days. */
+/** Finds an excluded time that matches none of the performances on the days it applies to. */
 function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[], beginning: string) {
   const timesOn = (day: string) => [
     ...(week[weekdayOf(day)] ?? []),
@@ -85,7 +88,7 @@ function timeNotPlayed({ week, also, not }: DatePattern, dates: readonly string[
   })[0]
 }
 
-/** The first day of an exception that falls entirely outside the run, which is often a typo. */
+/** The first day of an exception that falls entirely outside the run. Such an exception is often a typo. */
 function exceptionOutside({ not }: DatePattern, beginning: string, end: string): string | undefined {
   return not.flatMap(dated => {
     if (!('from' in dated) || !dated.from.month || covers(dated, beginning, beginning)) return []
@@ -94,7 +97,7 @@ function exceptionOutside({ not }: DatePattern, beginning: string, end: string):
   })[0]
 }
 
-/** A series' dates in the venue's time zone, including dropped ones but not past ones, or the reason there are none. */
+/** The dates in a series, in the venue's time zone, or the reason why there are none. Includes dropped dates but not past ones. */
 export function datesIn(
   series: EventSeries,
   nowMs: number,

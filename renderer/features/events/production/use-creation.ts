@@ -16,7 +16,7 @@ import { bookingOf, hasStart, type Kin, kinOf, kinWith } from './placing'
 /** The request from the new event form, with a draft for each date. */
 export interface CreationRequest {
   drafts: EventDraft[]
-  /** The drafts are performances of a production. Otherwise there is only one draft. */
+  /** Whether the drafts are performances of a production. If not, there is only one draft. */
   isProduction: boolean
   /** Create a new production even if one with the same name exists. */
   isApart: boolean
@@ -25,11 +25,11 @@ export interface CreationRequest {
   blocksOf: string | undefined
 }
 
-/** Creates an event, or the performances of a production. After a failure, a retry creates the rest. */
+/** Creates an event, or the performances of a production. After a failure, a retry creates the remaining performances. */
 export function useCreation(onMade: () => void) {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  /** Kept across retries: the ids and, for each start time, the draft that an earlier attempt may have saved. */
+  /** The state kept across retries: the ids, and the draft that an earlier attempt may have saved for each start time. */
   const [tried] = useState(() => ({ operationId: newId(), id: '', drafts: new Map<string, EventDraft>() }))
   const [done, setDone] = useState<{ made: number; of: number }>()
   const [question, setQuestion] = useState<{ overlaps: Overlap[]; request: CreationRequest }>()

@@ -2,7 +2,7 @@ import type { Scheduled } from '#shared/events/make-events'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
 
-/** The ids of the performances in `others` that have unpriced places, while the form is adding missing tickets. */
+/** While the form is adding missing tickets, returns the ids of the performances in `others` that have unpriced places. */
 export function useLacking(
   productionId: string,
   others: readonly Scheduled[],

@@ -17,7 +17,7 @@ interface WeekPickerProps {
   onPattern(pattern: DatePattern): void
 }
 
-/** A clickable view of the pattern's week, with a row of weekdays for each time and an extra row for adding a time. */
+/** A clickable view of the pattern's week. It has a row of weekdays for each time, and an extra row for adding a time. */
 export function WeekPicker({ pattern, onPattern }: WeekPickerProps) {
   const times = [...new Set(pattern?.week.flat())].sort()
   const [typed, setTyped] = useState<string>()

@@ -39,7 +39,10 @@ function lookOf(worst: PlanProblem | undefined) {
 }
 
 interface ProblemLineProps extends PlanCheck {
-  /** A warning about parts of the typed lines or file that were left out of the plan, or about anything they would remove. */
+  /**
+   * A warning about parts of the typed lines or file that were left out of the plan, or about anything that applying them
+   * would remove.
+   */
   unread?: string | undefined
   children?: ReactNode
 }

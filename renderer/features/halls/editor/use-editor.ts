@@ -64,7 +64,10 @@ export interface Editor {
   setTab(tab: Tab): void
   setOpenZone(place: number | undefined): void
   say(notice: string | undefined): void
-  /** Runs `change`, renders synchronously and focuses the panel field `name`, so that it receives the very next key press. */
+  /**
+   * Runs `change`, renders synchronously and focuses the panel field called `name`, so that the field receives the next
+   * key press.
+   */
   ask(name: string, change?: () => void): void
 }
 

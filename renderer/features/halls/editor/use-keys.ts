@@ -25,7 +25,7 @@ const allCommands: EditorCommand[] = [
   { ...commands.remove, key: 'Backspace' },
 ]
 
-/** A key's name on a button. Shift applies only to letters, because some keyboards need it for digits and symbols. */
+/** A key's name as shown on a button. Shift is included only for letters, because some keyboards need it for digits and symbols. */
 function nameOf(event: KeyboardEvent): string {
   const key = latinKey(event)
   const isLetter = /^\p{L}$/u.test(key)
@@ -70,7 +70,7 @@ const arrows: Record<string, Point | undefined> = {
   ArrowDown: { x: 0, y: usualStep.row },
 }
 
-/** An arrow key moves the selection by one seat or row, or by this fraction of one with Shift. */
+/** An arrow key moves the selection by one seat or row. With Shift, it moves by this fraction of that distance. */
 const fineStep = 0.1
 
 /** Handles the keys that position a tool, move the selection or navigate between seats. @returns whether the key was handled */
@@ -91,7 +91,10 @@ function onPlan(editor: Editor, event: KeyboardEvent): boolean {
   return true
 }
 
-/** Arrows select the next seat. With Shift they extend the selection; with Ctrl they keep it, and Space adds a seat. */
+/**
+ * The arrow keys select the next seat. With Shift they extend the selection. With Ctrl they leave it unchanged, and Space
+ * adds a seat.
+ */
 function walk({ drawn, cursor, selection, seats, select, mapRef }: Editor, event: KeyboardEvent): boolean {
   const { key, shiftKey } = event
   const keeps = event.ctrlKey || event.metaKey

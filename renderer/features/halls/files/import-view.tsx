@@ -50,7 +50,7 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
   const { brought, bring, isOver } = useBrought()
   useEffect(() => void bring(takeWaitingPlan()), [bring])
   const { name = '', file } = brought ?? {}
-  // Answers are kept by file name, so they survive when a file is corrected and imported again.
+  // Answers are keyed by file name, so they are kept when a file is corrected and imported again.
   const [given, setGiven] = useState<Record<string, PlanAnswers>>({})
   const answers = given[name]
   const { trial, refusal } = useMemo(() => tried(file, plan, answers), [file, plan, answers])
@@ -70,7 +70,7 @@ export function ImportView({ plan, licensedCapacity, onDone, onCancel }: ImportV
         hidden
         onChange={({ target }) => {
           void bring(target.files?.[0])
-          // Otherwise the same file could not be chosen again.
+          // Clear the input, or the same file could not be chosen again.
           target.value = ''
         }}
       />

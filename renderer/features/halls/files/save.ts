@@ -5,7 +5,7 @@ import { saveFile } from '../../../ui/documents'
 import { namePartOf } from '../../../ui/name-part'
 import { catalogueOf } from '../../../ui/text/language'
 
-/** Saves a plan in a file named after its hall, in any alphabet. */
+/** Saves a plan in a file named after its hall. The name can be in any alphabet. */
 export const savePlanFile = (name: string, ending: 'csv' | 'json', content: string): void =>
   saveFile(content, `${['plan', ...namePartOf(name)].join('-')}.${ending}`)
 

@@ -65,7 +65,7 @@ export function TrialReport({ name, form, trial, before, onAnswer, onChoose }: P
   )
 }
 
-/** Tickets stay attached to seats that are kept, so show the manager how many seats that is. */
+/** Tickets stay attached to the seats that are kept, so show the manager how many seats are kept. */
 function comparison(before: HallPlan, { plan, seats }: PlanImportPreview): string | undefined {
   const old = new Set([...seatsIn(before)].map(({ seat }) => seat.seatId))
   const kept = [...seatsIn(plan)].filter(({ seat }) => old.has(seat.seatId)).length

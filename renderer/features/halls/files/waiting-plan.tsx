@@ -3,7 +3,7 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { importsText } from '../../../ui/text/later'
 
-/** A plan file dropped on the import page. The next layout to be opened previews it. */
+/** A plan file that was dropped on the import page. It is previewed in the next layout that is opened. */
 export const useWaitingPlan = create<{ file?: File | undefined }>(() => ({}))
 
 export function takeWaitingPlan(): File | undefined {

@@ -15,7 +15,10 @@ export interface EditingState {
   stored: { plan: HallPlan; textId: string | undefined; isOwn: boolean } | undefined
   /** Why the last save or read failed. */
   failure: unknown
-  /** Set if an earlier window left a plan unsaved. It is restored, or is available through undo if a newer one was saved. */
+  /**
+   * Set if an earlier window left a plan unsaved. That plan is restored or, if a newer one has been saved, made available
+   * through undo.
+   */
   leftOver: 'shown' | 'under-undo' | undefined
 }
 
@@ -50,10 +53,10 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
   let mayEdit = true
   let isShown = false
   let hasKept = false
-  /** Saves that got no response. The cluster may still have committed one of them. */
+  /** Save requests that got no response. The cluster may still have committed one of them. */
   const unanswered = new Set<string | undefined>()
 
-  /** Serialises saves and reads, so that none of them works on a stale plan. */
+  /** Runs save and read operations one at a time, so that none of them works on a stale plan. */
   function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     const result = queue.then(work)
     queue = result.catch(() => {})
@@ -150,7 +153,7 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
     enter() {
       isShown = true
       open()
-      // Another window may have left an unsaved plan since this one last showed the layout.
+      // Another window may have left an unsaved plan since this window last showed the layout.
       const state = store.getState()
       if (state.stored && !isUnsaved(state)) takeUpLeftOver(state.stored.plan, state.stored.textId)
     },
@@ -171,7 +174,7 @@ export function createEditing(halls: HallsClient, { hallId, layoutId }: LayoutId
       show(history, at + by)
       store.setState({ leftOver: undefined })
     },
-    /** Loads the layout's latest plan, unless it is already loaded. `listed` is its `textId` in the hall list. */
+    /** Loads the layout's latest plan, unless it is already loaded. `listed` is the plan's `textId` in the hall list. */
     follow: (listed: string | undefined) =>
       inTurn(() => read(listed)).catch((failure: unknown) => store.setState({ failure })),
     /** This window does not save while another window is editing the hall. */

@@ -1,11 +1,11 @@
 import { emptyPlan, type HallPlan } from '#shared/halls/plan'
 
-/** The lines for the plans before and after each text edit, for undo and redo. */
+/** The typed lines for the plans before and after each text edit. Used for undo and redo. */
 const linesOf = new WeakMap<HallPlan, string>()
 
 export type KeptLines = ReturnType<typeof keptLines>
 
-/** Stores a layout's typed lines on this computer, so that they survive closing the window and can be corrected later. */
+/** Stores a layout's typed lines on this computer, so that they survive when the window is closed and can be corrected later. */
 export function keptLines(memory: Pick<Storage, 'getItem' | 'setItem'>, name: string) {
   const [draftKey, usedKey] = [`ticketcd.lines.${name}`, `ticketcd.used-lines.${name}`]
   const used = () => memory.getItem(usedKey) ?? ''
@@ -16,7 +16,7 @@ export function keptLines(memory: Pick<Storage, 'getItem' | 'setItem'>, name: st
   return {
     /** The lines that the current plan was generated from. */
     used,
-    /** Text typed since then that has not been applied. */
+    /** Text that was typed after the plan was generated and has not been applied. */
     draft: () => memory.getItem(draftKey) ?? '',
     setDraft: (lines: string) => memory.setItem(draftKey, lines),
     take(lines: string, before: HallPlan, after: HallPlan) {

@@ -8,7 +8,7 @@ export interface KeptPlan {
   basedOn: string | undefined
 }
 
-/** Stores one user's unsaved plan for one layout on this computer, so that it survives closing the window. */
+/** Stores one user's unsaved plan for one layout on this computer, so that the plan survives when the window is closed. */
 export interface PlanDraftStore {
   read(): KeptPlan | undefined
   write(kept: KeptPlan | undefined): void
@@ -35,7 +35,7 @@ export function planKeeper(
         if (kept) memory.setItem(key, JSON.stringify({ pieces: packPlan(kept.plan), basedOn: kept.basedOn }))
         else memory.removeItem(key)
       } catch {
-        // Full local storage must not prevent the plan from being saved to the cluster.
+        // If local storage is full, the plan must still be saved to the cluster.
       }
     },
   }

@@ -24,7 +24,10 @@ const samePressMs = 500
 
 type LayoutPageView = 'editor' | 'typing' | 'import'
 
-/** The page for a layout's latest plan, where it is typed, imported or drawn, autosaved as a draft, and published. */
+/**
+ * The page for a layout's latest plan. Here the plan is typed, imported or drawn, saved automatically as a draft, and
+ * published.
+ */
 export function LayoutPage(id: LayoutId) {
   return <WithLayout {...id}>{found => <Layout {...found} />}</WithLayout>
 }

@@ -14,7 +14,7 @@ const text = hallsText.form
 interface HallFormProps {
   /** The hall to edit, or undefined for a new one. */
   hall?: HallRow
-  /** The other halls, whose names are taken. */
+  /** The other halls, whose names are already in use. */
   taken: readonly { name: string }[]
   button: string
   onSend(details: { name: string; licensedCapacity: number | null }): Promise<void>

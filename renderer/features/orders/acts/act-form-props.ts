@@ -14,7 +14,7 @@ export interface ActFormProps {
   onLeave(): void
 }
 
-/** Whether only part of the order is selected. An action on the whole order must then point this out. */
+/** Whether only part of the order is selected. If so, an action on the whole order must point this out. */
 export function isPartChosen({ view: { order }, chosen, chosenGoods }: ActFormProps): boolean {
   const count = chosen.length + chosenGoods.length
   return count > 0 && count < keptLines(order).length + keptGoods(order).length

@@ -43,12 +43,12 @@ import { steps, takeOverChange } from './steps'
 const tickMs = 1_000
 /** These actions apply to all tickets unless some are ticked. */
 const forAll: ReadonlySet<ActName> = new Set(['reprint', 'swap'])
-/** These actions need a selection of tickets. A scanned ticket is used unless others are ticked. */
+/** These actions need a selection of tickets. They use the scanned ticket unless other tickets are ticked. */
 const forChosen: ReadonlySet<ActName> = new Set(['refund', 'part', 'fewer', 'price'])
 const isTyping = () =>
   document.activeElement?.matches('input:not([type=checkbox], [type=radio]), textarea') === true
 
-/** In the forms for changing a reservation and for a postponement, digits still select tickets unless a PIN is required. */
+/** In the reservation change and postponement forms, digit keys still select tickets unless a PIN is required. */
 const digitsChoose = (name: ActName) =>
   (name === 'give-up' || (forChosen.has(name) && name !== 'refund')) &&
   !document.querySelector('input[type=password]')
@@ -62,11 +62,11 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   const [, redraw] = useReducer((times: number) => times + 1, 0)
   function setOpen(name: FormName | undefined) {
     useOpenAct.setState({ orderId, name })
-    // Force a render: a key queued for this page arrives before React has subscribed to the store, and the next key must
-    // reach the form.
+    // Force a render. A key press queued for this page arrives before React has subscribed to the store, and the next key
+    // press must reach the form.
     redraw()
   }
-  /** Digits are selecting tickets for the open action, so its form is not shown until Enter. */
+  /** Whether digit keys are selecting tickets for the open action. If so, its form is not shown until Enter is pressed. */
   const [isChoosing, setChoosing] = useState(false)
   /** The reason the last key press had no effect. */
   const [idleKey, setIdleKey] = useState<string>()
@@ -84,7 +84,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   const mustChoose = opened !== undefined && forChosen.has(opened.name) && (isNoneChosen || isChoosing)
 
   useEffect(() => void steps.resume(), [])
-  // Keys queued for this page arrive before its passive effects run, and must reach the form.
+  // Key presses queued for this page arrive before its passive effects run, and must reach the form.
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each order
   useLayoutEffect(() => {
     const begun =
@@ -137,7 +137,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
     setChoosing(false)
     if (forChosen.has(name) && isNoneChosen && choice.scanned && !choice.isOfParty)
       choice.toggle(ticketKey(choice.scanned))
-    // The counter shows one performance, so all these dates would get seats for that one night.
+    // The counter shows one performance at a time, so every date of a season ticket would get a seat for that one night.
     const spansSeason = new Set(meant.flatMap(line => (line.season ? line.eventId : []))).size > 1
     const movesSeats = name === 'exchange' || name === 'seats'
     if (movesSeats && spansSeason) setIdleKey(ordersText.dateByDate)

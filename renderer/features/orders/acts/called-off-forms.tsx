@@ -23,7 +23,7 @@ import { leaveWhenDone, steps } from './steps'
 
 const text = laterText.cancellingText.window
 
-/** Returns the tickets for a postponed performance: the selected ones, or all of them. */
+/** The form for returning some or all of the tickets for a postponed performance. */
 export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const performance = postponed.find(event => event.eventId === chosen[0]?.eventId) ?? postponed[0]
@@ -52,7 +52,7 @@ export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLe
   )
 }
 
-/** Offers the production's other dates, and opens the new order. */
+/** Offers the production's other dates, and opens the new order after rebooking. */
 export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()

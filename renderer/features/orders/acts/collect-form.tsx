@@ -86,7 +86,7 @@ export function CollectForm({ view, view: { order }, chosen, busy, onLeave }: Ac
   )
 }
 
-/** The donation already on the reservation. The customer can change their mind until it is paid. */
+/** The donation that is already on the reservation. The customer can change their mind until they pay. */
 function Promised({ order }: { order: Order }) {
   const { orderId, currency, goods = [] } = order
   const minor = goodsMinor(goods.filter(({ kind }) => kind === 'donation'))
@@ -108,7 +108,10 @@ function Promised({ order }: { order: Order }) {
   )
 }
 
-/** Tracks extras added to a collection. They persist for as long as its part payments do, since those cover the extras too. */
+/**
+ * Tracks the extras added when a reservation is collected. They are kept as long as the part payments are, since those
+ * payments also cover the extras.
+ */
 function useAdded<T>(orderId: string, what: string, shape: z.ZodType<T>, nothing: T) {
   const storageName = `ticketcd.${what}.${orderId}`
   const [added, setAdded] = useState(() =>

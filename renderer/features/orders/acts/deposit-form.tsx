@@ -19,7 +19,7 @@ const text = ordersText.deposit
 export function DepositForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const isRaised = useTerminal(state => state.welcome?.goods?.isRaised)
-  // The amount survives a reload, like its part payments.
+  // The amount survives a reload, as do the part payments made towards it.
   const storageName = `ticketcd.deposit.${orderId}.${order.payments.length}`
   const [typed, setTyped] = useState(() => sessionStorage.getItem(storageName) ?? '')
   const type = (now: string) => {

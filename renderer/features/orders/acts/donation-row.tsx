@@ -33,7 +33,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
   const field = useRef<HTMLDivElement>(null)
   /** The part of the donation that comes from change, and the cash tendered that produced it. */
   const [kept, setKept] = useState<{ changeMinor: number; cashMinor: number }>()
-  /** A cash amount that was entered but left no change. */
+  /** A cash amount that was entered but left no change to donate. */
   const [short, setShort] = useState('')
   /** The donation that Esc restores. */
   const before = useRef(0)
@@ -52,7 +52,10 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
       () => setTyped(''),
     )
   }
-  /** As at the counter, an amount that the customer specified is kept, and a new cash amount replaces the donated change. */
+  /**
+   * As at the counter, a donation that the customer specified is kept. Donated change is replaced when a new cash amount
+   * is entered.
+   */
   function begin() {
     const cash = useDesk.getState().typed
     const cashMinor = typedMinor(cash, currency) ?? 0
@@ -110,7 +113,7 @@ export function DonationRow({ currency, dueMinor, donationMinor, onDonation }: D
         onValue={type}
         onKeyDown={event => {
           if (event.key !== 'Enter' && event.key !== 'Escape') return
-          // This key only closes the field. The next one goes to the form.
+          // This key press only closes the field. The next one goes to the form.
           event.preventDefault()
           event.stopPropagation()
           if (event.key === 'Escape') {

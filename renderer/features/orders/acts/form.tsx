@@ -16,7 +16,7 @@ import { approvalText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useMeantEnter } from '../../../ui/use-meant-enter'
 
-/** The field that receives digits typed while no text field has the focus: the PIN, or otherwise the field marked by the form. */
+/** The fields that receive digits typed while no text field has the focus: the PIN field, or else the field marked by the form. */
 const digitFields = ['input[type=password]', 'input[data-takes-digits]']
 const besideChosen = 'fieldset:has([type=radio]:checked) [type=radio]:not(:checked)'
 const isText = (focused: Element | null) =>
@@ -87,7 +87,7 @@ export function Form(props: {
   function onKeyDown(event: FormKey) {
     const lacksPin = event.key === 'Enter' && supervisor?.missing !== undefined
     setTried(lacksPin)
-    // Otherwise the PIN would be typed into the reason.
+    // Move the focus, or the PIN would be typed into the reason field.
     if (lacksPin && isText(document.activeElement))
       form.current?.querySelector<HTMLElement>('[type=password]')?.focus()
     if (event.key === 'Enter' && !enter.isMeant()) event.preventDefault()

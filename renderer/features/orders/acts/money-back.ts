@@ -18,7 +18,7 @@ export function moneyBackOf(order: Order, operationId: string): string[] {
   ]
 }
 
-/** Whether this step pays out cash, either for its own refund or for one that was already due. */
+/** Whether this step pays out cash, either for its own refund or for a refund that was already due. */
 export const paysCash = (
   { refunds, steps }: Pick<Order, 'refunds' | 'steps'>,
   operationId: string,

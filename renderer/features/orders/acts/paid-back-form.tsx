@@ -16,12 +16,15 @@ import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
-/** Cancellation refunds have a separate action for the original payment method, so here they default to a different one. */
+/**
+ * A separate action pays cancellation refunds to the original payment method, so this form defaults to a different method
+ * for them.
+ */
 export const PaidBackForm = (props: ActFormProps) => (
   <MoneyBackForm {...props} wantsOtherWay={dueCalledOff(props.view.order).length > 0} />
 )
 
-/** Pays a refund that is due, to the original payment method or, with supervisor approval, to another. */
+/** Pays a refund that is due. It uses the original payment method, or another method with supervisor approval. */
 export function MoneyBackForm({
   view: { order },
   busy,

@@ -23,7 +23,8 @@ export function VoidForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order, limits, firstPayments = order.payments } = view
   const isPickUp = beganUnpaid(order)
-  // An order rebooked to another date was only briefly a reservation, so that it could take the customer's name.
+  // An order that was rebooked to another date was a reservation only briefly, so that it could be given the customer's
+  // name.
   const isForOtherDate = firstPayments[0]?.method !== order.payments[0]?.method
   const depositMinor = depositedMinor(order)
   const { orderId, number, currency } = order
@@ -74,7 +75,7 @@ export function VoidForm(props: ActFormProps) {
   )
 }
 
-/** Explains that releasing or cancelling an order makes its deposits due for refund. */
+/** Explains that an order's deposits must be refunded if it is released or cancelled. */
 function DepositsBack({ order }: { order: Order }) {
   const backMinor = depositedMinor(order)
   return (

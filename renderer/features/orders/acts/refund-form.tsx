@@ -22,7 +22,7 @@ import { Parts } from './parts'
 import { leaveWhenDone, steps, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
-/** Refunds the selected tickets (up to the amount paid) and goods (at their price), by default to the original payment method. */
+/** Refunds the selected tickets (up to the amount paid) and goods (at their price). Defaults to the original payment method. */
 export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActFormProps) {
   const { order, firstPayments: payments = order.payments } = view
   const { orderId, currency } = order

@@ -12,8 +12,8 @@ import { Form } from './form'
 import { leaveWhenDone, steps } from './steps'
 
 /**
- * Reprints lost tickets, which invalidates the old ones, so the form first shows whether this till can print. Without a
- * printer, the new tickets open as a document.
+ * Reprints lost tickets. Reprinting invalidates the old tickets, so the form first shows whether this till can print.
+ * Without a printer, the new tickets open as a document.
  */
 export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: ActFormProps) {
   const { orderId } = order

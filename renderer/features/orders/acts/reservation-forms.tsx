@@ -102,7 +102,7 @@ interface Retyping {
   name: string
   priceMinor: number
   lines: TicketLine[]
-  /** Its position among the price keys, if different from its position in the list. */
+  /** The price type's position among the price keys, if that differs from its position in the list. */
   at?: number | undefined
 }
 

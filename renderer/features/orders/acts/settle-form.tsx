@@ -14,7 +14,7 @@ import { leaveWhenDone, steps } from './steps'
 const outcomes = ['charged', 'not-charged', 'refund-due'] as const
 type PaymentOutcomeChoice = (typeof outcomes)[number]
 
-/** Records the outcome of a card payment for which the card terminal did not respond, and who confirmed it. */
+/** Records the outcome of a card payment that got no response from the card terminal, and who confirmed that outcome. */
 export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const role = useUser()?.role

@@ -24,7 +24,10 @@ export type StepState =
   | { is: 'done'; step: CompletedOrderStep; order: Order; checked: boolean }
   | { is: 'not-done'; step: CompletedOrderStep }
 
-/** The order including a completed step. The page's copy may not have the step yet, or may have a newer card payment status. */
+/**
+ * The order with a completed step applied. The page's copy may not include the step yet, or may have a newer card payment
+ * status.
+ */
 export const orderAfter = ({ step, order }: Extract<StepState, { is: 'done' }>, onPage: Order): Order =>
   onPage.operations.includes(step.operationId) ? onPage : order
 
@@ -62,9 +65,9 @@ export function createSteps({ storage, outcomes, address }: StepsOptions) {
   const steps = {
     store,
     /**
-     * If a cash step has no open shift, this prompts for one and retries, unless the cashier has left the screen.
-     * @param what the order and the action, unchanged on a retry. If `next` is a function, it is called after the
-     * response
+     * If a cash step needs an open shift, prompts for one and retries, unless the cashier has left the screen.
+     * @param what the order and the action, which stay the same on a retry. If `next` is a function, it is called after
+     * the response arrives
      * @param send calls the terminal with the step's id
      */
     async run(

@@ -20,10 +20,10 @@ useSession.subscribe((now, before) => {
   if (isOther) steps.clear()
 })
 
-// Also clear it when the next ticket is scanned, even for the same order.
+// Also clear the instruction when the next ticket is scanned, even for the same order.
 useOpenedScans.subscribe(() => steps.store.getState().is === 'done' && steps.clear())
 
-// Do not repeat it on the order's page if the counter's restart notice has already shown it.
+// Do not repeat the outcome on the order's page if the counter's restart notice has already shown it.
 useBaskets.subscribe((now, before) => {
   const last = steps.store.getState()
   if (last.is !== 'done' || location.hash.includes(last.step.orderId)) return
@@ -35,7 +35,7 @@ useBaskets.subscribe((now, before) => {
 export const costsNow = (order: Order, totalMinor: number): string =>
   ordersText.change.did(totalMinor, Math.max(0, totalMinor - depositedMinor(order)), order.currency)
 
-/** Shows a change that the counter has just made to this reservation, like any other step. */
+/** Shows a change that the counter has just made to this reservation, in the same way as any other step. */
 export function takeOverChange(order: Order): void {
   const { done } = useExchange.getState()
   const { orderId, status } = order
@@ -60,7 +60,7 @@ export function askCard(): void {
   navigate('/counter')
 }
 
-/** Replaces a typed gift card code with its stored spelling. An unknown code is left for the step to refuse. */
+/** Replaces a typed gift card code with its stored spelling. An unknown code is left unchanged, and the step is then refused. */
 export async function withStoredCode<Way extends { method: string; code?: string }>(way: Way): Promise<Way> {
   const gift = way.code && (await terminal.codes.gift({ code: way.code }).catch(() => undefined))
   return gift ? { ...way, code: gift.code } : way

@@ -118,13 +118,13 @@ const ticketChoice = (line: TicketLine) => ({
   hint: `${named(line.areaName)} · ${named(line.priceName)}`,
 })
 
-/** The tickets of another order that this ticket can be swapped with. */
+/** The tickets in another order that this ticket can be swapped with. */
 const fittingTo = (mine: TicketLine, other: Order) =>
   hasValidTickets(other)
     ? keptLines(other).filter(line => line.eventId === mine.eventId && line.ticketType === mine.ticketType)
     : []
 
-/** Finds the other order. The first Enter searches, the second confirms the form. */
+/** Finds the other order. The first Enter searches, and the second confirms the form. */
 function FindOther(props: {
   mineId: string
   eventId: string | undefined
@@ -141,7 +141,7 @@ function FindOther(props: {
     onFound(undefined, '')
     const { rows } = await terminal.orders.find({ of: { by: 'text', text: wanted } })
     const all = rows.filter(({ orderId }) => orderId !== mineId)
-    // A seat or a name can match orders for many performances, so prefer those for this one.
+    // A seat or a name can match orders for many performances, so prefer orders for this performance.
     const ofEvent = all.filter(({ events }) => events.some(event => event.eventId === eventId))
     const others = ofEvent.length > 0 ? ofEvent : all
     const [row] = others

@@ -22,7 +22,7 @@ const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'trans
  * @param wantsOtherWay default to cash, or to no method if the payment was in cash
  * @param mustChoose start with no method, because the original payment method is unknown
  * @param isDonation the money is already a donation
- * @param isWithAgency an agency holds the money and may refund it
+ * @param isWithAgency an agency holds the money and can refund it
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
@@ -36,7 +36,7 @@ export function useWayBack(
   const [other, setOther] = useState<{ way: RefundMethodChoice; reference: string } | undefined>(
     wantsOtherWay && !isUnchosen ? { way: 'cash', reference: '' } : undefined,
   )
-  /** The arrow keys may just be passing over a method, so they leave the focus in the list of methods. */
+  /** The user may just be passing over a method with the arrow keys, so those keys leave the focus in the list. */
   const [isPicked, setPicked] = useState(false)
   const takesDonations = useTerminal(({ welcome }) => welcome?.goods?.takesDonations)
   const ways: readonly RefundMethodChoice[] = [

@@ -21,7 +21,7 @@ interface DocumentOption {
   receipt?: string
 }
 
-/** The order's PDFs: the chosen tickets (one per page, or three for an office printer), receipt and invoice. */
+/** The order's PDFs: the selected tickets (one per page, or three per page for an office printer), the receipt and the invoice. */
 export function DocumentsCard({ order, chosen }: { order: Order; chosen: readonly TicketLine[] }) {
   const { orderId, status, invoice, payments } = order
   const open = useAction(async ({ name: _, ...asked }: DocumentOption) =>

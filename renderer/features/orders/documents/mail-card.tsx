@@ -29,7 +29,7 @@ const doublePressMs = 3_000
 /** Emails with the order's own documents have no label here. */
 const kindNames: Partial<Record<string, string>> = text.outbox.kinds
 
-/** Warns at the top of an order that its last email was not, or may not have been, delivered. */
+/** A warning at the top of an order's page when its last email was not delivered, or may not have been. */
 export function MailCallout({ mail }: { mail: MailList | undefined }) {
   const [last] = mail?.messages ?? []
   if (!last || last.isSettled || (last.state !== 'bounced' && last.state !== 'uncertain')) return null
@@ -64,7 +64,7 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
   const send = () => {
     if (performance.now() - pressedAt.current < doublePressMs) return
     sendButton.current?.scrollIntoView({ block: 'center' })
-    // Queue the next keys: they may be an email address, whose letters must not trigger a refund.
+    // Queue the next key presses. They may be an email address, whose letters must not trigger a refund.
     keysWaitFor(sending.run())
   }
   usePageKeys({ [keysBesideActs.mail]: canSend && send })

@@ -11,7 +11,10 @@ const searchOrders = askedOnce((text, signal) =>
   terminal.orders.find({ of: { by: 'text', text } }, { signal }),
 )
 
-/** Finds either the orders awaiting payment and collection or all others, under the name that the customer would give. */
+/**
+ * Finds either the orders awaiting payment and collection, or all other orders. Each is listed under the name that the
+ * customer would give.
+ */
 const orders =
   (isOpen: boolean): Finder['find'] =>
   async (text, signal) => {

@@ -10,7 +10,7 @@ export interface OrderSearchState {
   text: string
   /** Whether an empty search shows the latest orders from this till or from all tills. */
   recent: Recent
-  /** The user has set `recent` explicitly. Until then, a till with no sales shows the orders from all tills. */
+  /** Whether the user has set `recent` explicitly. Until they do, a till with no sales shows the orders from all tills. */
   isChosen: boolean
   rows: readonly OrderRow[]
   notSold: readonly SeatNotSold[]
@@ -113,7 +113,7 @@ export function refresh(): Promise<void> {
   return ask(0)
 }
 
-/** Waits for the results for the current text, since Enter may be pressed before they arrive. */
+/** Waits for the current search to return its results, since Enter may be pressed before they arrive. */
 export async function settled(): Promise<OrderSearchState> {
   if (useFinding.getState().busy) await ask(0)
   return useFinding.getState()

@@ -4,7 +4,7 @@ import { leftOpenText } from '../../../ui/text/later'
 
 const giftCodeLike = /^\w{4}(-\w{4}){2}$/
 
-/** The hint for an order number, gift card or scanned ticket that was not found, if its order may have been lost in a restore. */
+/** The hint shown when an order number, gift card or scanned ticket is not found and its order may have been lost in a restore. */
 export function useLostHint(text: string, isScanned = false): string | undefined {
   const namesNoTill = isScanned || giftCodeLike.test(text)
   const absent = useAbsentTills().filter(

@@ -189,7 +189,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
   )
 }
 
-/** The state of the open order, which follows changes from any till. */
+/** The state of the open order. It is updated when any till changes the order. */
 type OrderLoadState = { is: 'loading' } | { is: 'shown'; view: OrderView } | { is: 'not-found' }
 
 function useOrder(orderId: string, isLocked: boolean): OrderLoadState {

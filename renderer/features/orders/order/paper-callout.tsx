@@ -28,7 +28,7 @@ export function PaperCallout({
   const standing = [...keptLines(order), ...cancelled]
   const ticket = scannedIn(order, code, standing)
   const paper = ticket && scannedPaper(order, ticket, standing)
-  // A ticket invalidated while its order is open was valid when it was scanned, so it needs no warning.
+  // If a ticket is invalidated while its order is open, it was still valid when scanned, so it needs no warning.
   const [whenScanned] = useState(paper?.is)
   const hasEnded = (is: typeof whenScanned) => is === 'given-up' || is === 'replaced'
   if (hasEnded(paper?.is) && !hasEnded(whenScanned)) return null

@@ -123,7 +123,7 @@ function TicketRow({
   isScanned: boolean
   /** The customer chose this place in an exchange, so it is not labelled as a substitute for another. */
   isOfExchange: boolean
-  /** The key that ticks it. */
+  /** The digit key that ticks this ticket. */
   digit?: number
   chosen?: boolean
   onToggle?: () => void

@@ -15,7 +15,7 @@ import { placeWords } from '../rules/place-words'
 import { type TimelineItem, timelineOf } from '../rules/timeline'
 
 const minuteMs = 60_000
-/** The maximum number of moved seats to name. For larger groups, the rest are on the tickets card. */
+/** The maximum number of moved seats to name. For larger groups, the remaining seats appear on the tickets card. */
 const movesNamed = 8
 const { detail } = ordersText
 

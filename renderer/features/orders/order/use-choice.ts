@@ -14,7 +14,7 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
   const scanned = scannedKey({ order, used }, code)
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set())
   const [tickedGoods, setTickedGoods] = useState<readonly number[]>([])
-  // Clear the ticks after each step, so that they do not carry over to the next.
+  // Clear the ticks after each step, so that they do not carry over to the next step.
   useEffect(
     () =>
       steps.store.subscribe(({ is }) => {
@@ -42,7 +42,7 @@ export function useChoice({ order, used }: Pick<OrderView, 'order' | 'used'>, co
     goods: chosenGoods,
     isSingle,
     scanned: kept.find(line => ticketKey(line) === scanned),
-    /** The scanned ticket is the current printing and has not been replaced. */
+    /** Whether the scanned ticket is the latest one printed, and has not been replaced. */
     isInHand: !isReplaced(order, code),
     /** The barcode covers several tickets, so an action must ask which ones it applies to. */
     isOfParty: kept.length > 1 && isPartyCode(order, code),

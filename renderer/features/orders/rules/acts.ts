@@ -86,8 +86,8 @@ const keys: Record<ActName, ActKey> = {
 export const otherWayKey: ActKey = 'Alt+K'
 
 /**
- * The order's actions at `nowMs`, most likely first. Actions for other kinds of order are omitted, and those that are no
- * longer possible include a reason. The terminal makes the final decision.
+ * The actions for the order at `nowMs`, most likely first. Actions for other kinds of order are omitted. An action that
+ * is no longer possible comes with a reason. The terminal makes the final decision.
  */
 export function actsOf({
   order,
@@ -212,7 +212,7 @@ export function tenderedOf(order: Order): Payment[] {
   return correctable(order).filter(({ method }) => method === 'cash')
 }
 
-/** Filters the payments to those recent enough to be corrected. */
+/** Returns the payments that are recent enough to be corrected. */
 export const inTime = (
   payments: readonly Payment[],
   { correctWithinMs }: Pick<OrderView['limits'], 'correctWithinMs'>,

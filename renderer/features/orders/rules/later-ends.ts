@@ -1,6 +1,6 @@
 const hourMs = 3_600_000
 
-/** The commonly requested times that would extend a reservation expiring at `endMs`. All times are epoch milliseconds. */
+/** Commonly requested new expiry times for a reservation that expires at `endMs`. Times are in epoch milliseconds. */
 export function laterEnds(endMs: number, startMs: number) {
   const ends = [
     { value: 'hour', atMs: endMs + hourMs },

@@ -6,7 +6,7 @@ import { keptLines } from '#shared/orders/order-rules'
 export const placesOf = (lines: readonly Place[]) =>
   lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot }))
 
-/** The surcharge on the remaining tickets if returning these makes their party or group too small for its price. */
+/** The surcharge on the remaining tickets if a refund leaves their party or group too small to qualify for its price. */
 export function brokenTermsMinor(
   { order, priceLists = [] }: Pick<OrderView, 'order' | 'priceLists'>,
   back: readonly TicketLine[],

@@ -48,7 +48,10 @@ export function scannedKey(
   return ticketKey(unused ?? paper.line)
 }
 
-/** Whether a party's shared barcode covers one of these tickets and would still admit others after they are reprinted. */
+/**
+ * Whether a party's shared barcode covers one of the chosen tickets and would still admit other people after the chosen
+ * tickets are reprinted.
+ */
 export function leavesPartyCode(order: Order, chosen: readonly TicketLine[]): boolean {
   const { tickets = [] } = order.elsewhere ?? {}
   const onOldPaper = keptLines(order).filter(({ issue = 1 }) => issue === 1)

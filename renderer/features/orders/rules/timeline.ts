@@ -30,7 +30,7 @@ export interface TimelineItem {
   /** Refunds from earlier steps that were paid out in this step. */
   paidBack?: Refund[]
   tickets: number | undefined
-  /** For a move to another plan: each ticket's old and new seat. */
+  /** Each ticket's old and new seat, if the step was a move to another seating plan. */
   moved?: MovedSeat[] | undefined
   /** For an imported order: the value and places of these tickets according to the imported files. */
   listed?: { worthMinor: number; places: string[] }
@@ -146,10 +146,10 @@ const changedByFiles = ({ elsewhere, sellerName }: Order): TimelineItem[] =>
     change,
   }))
 
-/** The ids of the initial payments begin with the order's id; those of a step's payments, with the step's id. */
+/** The id of an initial payment starts with the order's id. The id of a step's payment starts with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)
 
-/** A later correction has its own entry. */
+/** The payment as it was first recorded. A later correction has its own timeline entry. */
 function asFirstBooked(payment: Payment): Payment {
   const [first] = payment.corrected ?? []
   return first ? { ...payment, method: first.method, roundingMinor: first.roundingMinor } : payment
@@ -199,7 +199,7 @@ function happeningOf(
   }
 }
 
-/** Refunds and exchanges that predate the recording of who performed each step. */
+/** Refunds and exchanges made before the application recorded who performed each step. */
 function unrecorded(
   order: Order,
   known: ReadonlySet<string>,

@@ -21,7 +21,7 @@ const widths = {
 
 type RollKind = PrinterAddress['kind']
 
-/** The card's form values, as typed. */
+/** The values of the printer form, as typed. */
 export interface PrinterDraft extends PaperDraft {
   kind: 'none' | 'system' | RollKind
   /** The name of the system printer for tickets. */

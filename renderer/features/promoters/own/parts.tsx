@@ -20,7 +20,6 @@ export function placesText(labels: readonly string[]): string {
     .join('; ')
 }
 
-/** Reloads a page's figures. */
 export function RefreshButton({ state, run }: { state: ActionState; run(): unknown }) {
   return (
     <Button busy={state.status === 'busy'} icon={<RefreshCw size={14} aria-hidden />} onClick={() => run()}>

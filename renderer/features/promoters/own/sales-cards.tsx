@@ -43,7 +43,7 @@ export function SalesCard({ event }: EventInDetail) {
   )
 }
 
-/** Cumulative places sold for each day before the performance, latest day first. */
+/** The running total of places sold on each day before the performance, latest day first. */
 export function PaceCard({ event, pace }: EventInDetail) {
   return (
     <Card title={booksText.reports.pace.sheet} className="max-h-96 overflow-hidden">

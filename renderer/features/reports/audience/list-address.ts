@@ -1,7 +1,7 @@
 import { type CustomerFilter, customerFilter } from '#shared/reports/audience'
 import { addressOf, type ReportSelection } from '../rules/asked'
 
-/** The URL of a list. Other reports ignore its conditions, so they are dropped when the view changes. */
+/** The URL of a customer list. Other reports ignore the list's conditions, which are dropped when the view changes. */
 export function listAddress(path: string, asked: ReportSelection, who: CustomerFilter): string {
   const conditions = Object.entries(who).filter(([, value]) => value !== undefined)
   return addressOf(path, { ...asked, ...Object.fromEntries(conditions) })

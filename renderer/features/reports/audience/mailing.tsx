@@ -23,7 +23,7 @@ interface MailingProps {
   takeTyped(): CustomerFilter | undefined
 }
 
-/** Exports the customers in a list who have opted in to the list's consent purpose, which defaults to the newsletter. */
+/** Exports the listed customers who have given the consent that the list specifies (by default, for the newsletter). */
 export function Mailing({ list, takeTyped }: MailingProps) {
   const { consent: purpose = 'newsletter', productionId, eventId } = list.filter
   const { production } = chosenIn(useChoices(), list.asked)

@@ -36,7 +36,7 @@ export function AccountsForm({ chart, currency, onSaved }: Props) {
       keep(() => undefined)
       setState(next)
     })
-    // The long form has closed, so focusing the button also scrolls back to its card.
+    // The long form has just closed. Focusing the button also scrolls the page back to the card.
     button.current?.focus()
     onSaved()
   }

@@ -23,7 +23,7 @@ export function useBooks(names: [ReportName, ...ReportName[]]) {
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
   const { pages, answered, ...reading } = useReports([{ names, filter }])
   const onPeriod = (next: ReportPeriod) => ask({ ...asked, period: next })
-  /** The days of the figures on screen. They catch up with `filter` once the new figures have loaded. */
+  /** The days that the figures on screen cover. These match `filter` once the new figures have loaded. */
   const shown = answered[0]?.filter ?? filter
   return { ...reading, shown, name: names[0], page: pages?.[0], filter, period, today, onPeriod }
 }

@@ -26,7 +26,7 @@ export function PrintedClosing({ books: { page, shown } }: { books: AccountingDa
 }
 
 /**
- * Shows the date up to which the books are closed, and offers to close the month in which the period ends, or otherwise
+ * Shows the date up to which the books are closed. Offers to close the month in which the period ends or, failing that,
  * the last complete month. A month can be closed only while its figures are on screen.
  */
 export function MonthsCard({ books: { page, shown, today, again, onPeriod } }: { books: AccountingData }) {

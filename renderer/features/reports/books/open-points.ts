@@ -84,7 +84,7 @@ function uncounted(page: OpenDayPage, { movements }: OpenDays) {
   return { links, sum: moneyText(sumOf(links, 'minor'), currency) }
 }
 
-/** A date without a promoter is the venue's own, and needs no settlement. */
+/** A performance without a promoter is the venue's own and needs no settlement. */
 function unsettled(page: OpenDayPage, { days, venue, settlements, events }: OpenDays) {
   const { currency } = page
   const lines = rowsIn(page, 'statement-dates').map(lineOf)

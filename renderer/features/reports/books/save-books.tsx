@@ -68,7 +68,7 @@ function SaveFile({
   const notes = useRef<HTMLDivElement>(null)
   const saveOrAsk = () => {
     confirmIfNeeded(unsaved && text.form.notInFile, save.run)
-    // The shortcut also works far down the form, where the prompt would be out of view.
+    // The shortcut can be pressed far down the form, where the prompt would be out of view.
     if (unsaved) notes.current?.parentElement?.scrollIntoView({ block: 'center' })
   }
   usePageKeys({ 'Alt+S': saveOrAsk })

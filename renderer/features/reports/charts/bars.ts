@@ -2,11 +2,11 @@ import type { EChartsOption } from 'echarts'
 import type { Points } from './chart-data'
 import { type ChartTheme, hiddenAxis } from './look'
 
-/** In pixels: the width of the amounts on the right, the gap between elements, and the width of one letter of a name. */
+/** Sizes in pixels: the column of amounts on the right, the gap between elements, and one letter of a name. */
 const valueWidth = 84
 const gap = 12
 const letterWidth = 7
-/** The maximum share of the chart's width for names. Longer names are truncated. */
+/** The maximum share of the chart's width that names can take up. Longer names are truncated. */
 const mostForNames = 0.48
 
 /** A bar chart with names on the left, amounts aligned on the right and the bars in between. */

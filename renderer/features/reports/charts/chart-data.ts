@@ -29,13 +29,13 @@ interface ChartDescription {
 export interface Points extends ChartDescription {
   as: 'bars' | 'columns' | 'line'
   points: readonly ChartPoint[]
-  /** The highest possible value, where the axis ends. */
+  /** The highest possible value. The axis ends at this value. */
   most?: number
   /** The index of a point that must be labelled on the axis, such as the first night. */
   anchor?: number
   /** What the labels mean, if they are bare numbers. */
   by?: string
-  /** A note that the chart omits some rows. */
+  /** A note saying that the chart omits some rows. */
   cut?: string
 }
 

@@ -15,10 +15,10 @@ const onPaper = classes(
   'print:[&_svg]:static! print:[&_svg]:h-auto print:[&_svg]:w-full',
 )
 
-/** The width of a wide chart for printing, in pixels. A4 has 668, so its text shrinks a little but stays readable. */
+/** The printed width of a wide chart, in pixels. An A4 page fits 668, so the text shrinks a little but stays readable. */
 const paperWidth = 800
 
-/** Fills the available width. Screen readers get the chart's description, and its table is on the report page. */
+/** A chart that fills the available width. Screen readers get its description, and the report page has its data table. */
 export function Chart({ data, height }: { data: ChartData; height: number }) {
   const box = useRef<HTMLDivElement>(null)
   const [chart, setChart] = useState<EChartsType>()
@@ -42,7 +42,7 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
   useLayoutEffect(() => {
     if (!chart || chart.isDisposed()) return
     const drawn = isPrinting ? Math.min(width, paperWidth) : width
-    // Resize only when needed, because it forces a layout and redraws the old chart.
+    // Resize only when needed, because resizing forces a layout and redraws the old chart.
     if (chart.getWidth() !== drawn || chart.getHeight() !== height) chart.resize({ width: drawn, height })
     chart.setOption(optionOf(data, look, drawn), { notMerge: true })
     chart.getZr().flush()

@@ -3,8 +3,8 @@ import type { ReportRow } from '../rules/table'
 import { type ValueFormatContext, valueText } from '../rules/value-text'
 
 /**
- * Labels bars using the columns in which their rows differ. A performance's label always includes its date. A
- * production's label includes its first date if it has only one, or if another production has the same name.
+ * Labels the bars using the columns in which their rows differ. A performance's label always includes its date. A
+ * production's label includes its first date if that is its only date, or if another production has the same name.
  */
 export function labelsOf(
   name: ReportName,

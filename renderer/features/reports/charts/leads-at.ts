@@ -4,7 +4,7 @@ import type { ChartData } from './chart-data'
 export const leadsOn = (data: ChartData) =>
   (data.as === 'heat' ? data.cells : data.points).some(({ href }) => href !== undefined)
 
-/** The link of the clicked bar or cell. For a cell, `value` is its position: hour, then weekday from 0. */
+/** The link for the clicked bar or cell. For a cell, `value` is its position: the hour, then the zero-based weekday. */
 export function hrefAt(data: ChartData, clicked: { dataIndex: number; value?: unknown }): string | undefined {
   if (data.as !== 'heat') return data.points[clicked.dataIndex]?.href
   const [at, day] = Array.isArray(clicked.value) ? clicked.value.map(Number) : []

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 
-/** The colours and the font of charts, from the design tokens of the current theme. */
+/** The chart colours and font, taken from the current theme's design tokens. */
 export interface ChartTheme {
   ink: string
   inkSoft: string
@@ -13,7 +13,7 @@ export interface ChartTheme {
   /** The colour of the comparison series. */
   before: string
   target: string
-  /** Ordered from lowest to highest with increasing contrast against the background, so that they work in greyscale. */
+  /** Shades from lowest to highest value. Each contrasts more with the background, so they also work in greyscale. */
   steps: readonly string[]
   none: string
   font: string

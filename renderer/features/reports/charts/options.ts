@@ -6,7 +6,7 @@ import type { ChartTheme } from './look'
 import { tipOf } from './tip'
 import { uprightOption } from './upright'
 
-/** @param width the chart's width in pixels, part of which is used for the names */
+/** @param width the chart's width in pixels, including the space for the names */
 export function optionOf(data: ChartData, look: ChartTheme, width: number): EChartsOption {
   return {
     // The figures refresh every few seconds, so an animated chart would never be still.

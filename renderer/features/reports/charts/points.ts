@@ -84,7 +84,7 @@ export interface ChartSource {
   name: ReportName
   plan: ChartPlan
   rows: readonly ReportRow[]
-  /** The rows of the same report for the compared period or event. */
+  /** The same report's rows for the period or event used for comparison. */
   before?: readonly ReportRow[] | undefined
   /** Returns a label if a row is cancelled, closed or a draft. */
   markOf?(row: ReportRow): string | undefined

@@ -57,7 +57,7 @@ const columns = (data: ChartValues, look: ChartTheme) => ({
   itemStyle: { color: look.accent, borderRadius: [3, 3, 0, 0] },
 })
 
-/** The comparison is dashed and the target dotted, so that they can be recognised without colour. */
+/** The comparison line is dashed and the target line is dotted, so that they can be told apart without colour. */
 function lines(points: readonly ChartPoint[], now: ChartValues, look: ChartTheme) {
   const line = {
     type: 'line',

@@ -12,7 +12,7 @@ import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
 import type { ReconciliationDay } from './figures'
 
-/** Refunds and cash payouts that cashiers made without a supervisor, each for a manager to approve. */
+/** Refunds and cash payouts that cashiers made without a supervisor. A manager has to approve each one. */
 export function AloneCard({
   day,
   people,

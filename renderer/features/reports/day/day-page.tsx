@@ -38,7 +38,7 @@ let lastChosen = { day: '', untilMs: 0 }
 export function DayPage() {
   const { usual, until } = useUsualDay()
   const drawers = useDrawers()
-  // A day with a shift is worth showing even without sales, including after that shift is closed.
+  // A day that has a shift is worth showing even if it has no sales, and even after the shift is closed.
   const [hasShift, setHasShift] = useState(false)
   if (!hasShift && drawers?.drawers.some(({ number, shift }) => number !== safe && shift?.day === until))
     setHasShift(true)

@@ -13,7 +13,7 @@ export interface ReconciliationDay {
   day: string
   isOver: boolean
   currency: string
-  /** The closings of tray shifts that began on this day, and of the safe if it was counted on this day. */
+  /** The closings of the tray shifts that began on this day, plus the safe's closing if it was counted on this day. */
   closings: readonly Closing[]
   /** The end-of-day settlements of the integrated card terminals. */
   /** Keyed by id. */
@@ -37,7 +37,7 @@ export interface ReconciliationDay {
   safe: { atEndMinor: number; nowMinor: number; differenceMinor: number }
 }
 
-/** Includes rows that total 0, where the payouts equalled the takings. */
+/** Includes rows that add up to 0 because the payouts equalled the takings. */
 export const withoutShift = ({ taken }: ReconciliationDay): TillTakings[] =>
   taken.filter(({ shift }) => shift === undefined)
 
@@ -56,7 +56,7 @@ export function strayCashOf({
     .filter(({ amountMinor }) => amountMinor !== 0)
 }
 
-/** The difference found by counting the safe on this day, less the day's corrections to it. */
+/** The difference found when the safe was counted on this day, minus the day's corrections to the safe. */
 export function safeDifferenceOf({ safe: { differenceMinor }, movements }: ReconciliationDay) {
   const corrections =
     differenceMinor === 0 ? [] : movements.filter(movement => movement.corrects?.drawer === safe)
@@ -64,7 +64,7 @@ export function safeDifferenceOf({ safe: { differenceMinor }, movements }: Recon
   return { correctedMinor, leftMinor: differenceMinor + correctedMinor }
 }
 
-/** The count difference for each currency that has one, net of later corrections. */
+/** The difference between counted and expected cash, after later corrections, for each currency that has a difference. */
 export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
   closing.report.sections
     .map(section => ({
@@ -76,7 +76,10 @@ export const differencesOf = (closing: Closing, day: ReconciliationDay) =>
     }))
     .filter(({ minor }) => minor !== 0)
 
-/** A till's card payments for the day. `machineMinor` is its machine's total at the last count, plus end-of-day settlements. */
+/**
+ * A till's card payments for the day. `machineMinor` is the card machine's total at the last count, plus end-of-day
+ * settlements.
+ */
 export interface Cards {
   terminalId: string
   till: string
@@ -84,11 +87,11 @@ export interface Cards {
   machineMinor?: number
   /** The part of `amountMinor` that came after the count, and so is not in `machineMinor`. */
   laterMinor?: number
-  /** The additional amount on the machine that was taken through a second till. */
+  /** The additional amount that a second till took on the same card machine. */
   elsewhereMinor?: number | undefined
 }
 
-/** The amount by which a machine's total exceeded the orders up to its count. */
+/** The amount by which a card machine's total exceeded the card payments recorded up to the time of the count. */
 export const machineDifferenceOf = ({ amountMinor, machineMinor, laterMinor = 0 }: Cards) =>
   machineMinor === undefined ? undefined : machineMinor - (amountMinor - laterMinor)
 
@@ -130,7 +133,7 @@ export function cardsByTill({
   return [...tills.values()]
 }
 
-/** The cash left in each tray by its last shift of the day, by tray number. Trays that are back in use are excluded. */
+/** The cash left in each tray after its last shift of the day, keyed by tray number. Excludes trays that are in use again. */
 export function floatsLeft({
   closings,
   unclosed,
@@ -145,7 +148,7 @@ export function floatsLeft({
 
 const inOrderOfClosing = (closings: readonly Closing[]) => closings.toSorted((one, other) => one.z - other.z)
 
-/** The day's money received, the amount paid by gift card, and the cash differences of the closed trays and the safe. */
+/** The day's totals: money received, gift card payments, and the cash differences in the closed trays and the safe. */
 export function totalsOf(day: ReconciliationDay) {
   const { taken, closings, currency } = day
   const by = (method: string) => amountOf(taken.filter(entry => entry.method === method))
@@ -165,7 +168,7 @@ export function totalsOf(day: ReconciliationDay) {
   }
 }
 
-/** A movement's effect on its tray and on the safe. Each is undefined if it is unaffected. */
+/** A movement's effect on its tray and on the safe. An amount is undefined if the tray or safe is not affected. */
 export function endsOf({ kind, from, to, amountMinor }: Movement): {
   trayMinor: number | undefined
   safeMinor: number | undefined
@@ -175,7 +178,7 @@ export function endsOf({ kind, from, to, amountMinor }: Movement): {
     return touches(to) ? amountMinor : touches(from) ? -amountMinor : undefined
   }
   const safeMinor = at(true)
-  // Floats and takings move while the tray is between shifts.
+  // Floats and takings are moved while the tray is between shifts.
   const isBetween = kind === 'float' || kind === 'takings'
   return { safeMinor, trayMinor: isBetween ? -(safeMinor ?? 0) : at(false) }
 }

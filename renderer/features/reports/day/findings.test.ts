@@ -207,7 +207,7 @@ it('does not claim that everything adds up when there is an approved difference'
 })
 
 it('warns when a payment correction has increased an approved shift’s difference', () => {
-  // The 25.00 card sale is now recorded as cash, which the count did not find.
+  // The 25.00 card sale is now recorded as cash, but that cash was not in the drawer at the count.
   const closings = [closing({ approved })]
   expect(found({ closings, taken: [taken('cash', 65_00)] })[0]).toMatchObject({
     is: 'raised',

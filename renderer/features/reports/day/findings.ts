@@ -99,7 +99,7 @@ function ofClosings(day: ReconciliationDay): ReconciliationFinding[] {
       day,
     )
     // The manager has not seen corrections made after the approval. Payment corrections have no timestamp here, so any of
-    // them may be later.
+    // them could have been made after it.
     const before = day.movements.filter(({ at }) => approved && Date.parse(at) <= Date.parse(approved.at))
     const seenMinor = sinceClosing(closing, { ...day, movements: before }).leftMinor
     const isRaised = Math.abs(leftMinor) > Math.min(Math.abs(seenMinor), Math.abs(seenMinor - rebookedMinor))

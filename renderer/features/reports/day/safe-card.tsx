@@ -27,7 +27,10 @@ interface SafeProps {
   onMoved(): void
 }
 
-/** Shows where the day's cash is, and offers a bank bag. A bag leaves the safe at once, so it is not offered for past days. */
+/**
+ * Shows where the day's cash is and offers to prepare a bank bag. A bag leaves the safe immediately, so this is not
+ * offered for past days.
+ */
 export function SafeCard(props: SafeProps) {
   const { day } = props
   const { atEndMinor, nowMinor } = day.safe

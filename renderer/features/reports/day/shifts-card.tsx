@@ -27,7 +27,7 @@ interface ShiftRow {
   closing?: Closing
 }
 
-/** A table row: a shift, sales recovered after its closing, money taken outside a shift, or the total. */
+/** A table row. It shows a shift, sales recovered after a shift was closed, money taken outside a shift, or the total. */
 interface ShiftTableLine {
   key: string
   name: ReactNode

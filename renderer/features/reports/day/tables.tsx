@@ -74,7 +74,7 @@ function TillWithTerminal({
   )
 }
 
-/** The money that is not in any Z report. */
+/** Shows the money that is not included in any Z report. */
 export function WithoutShiftCard({ day }: { day: ReconciliationDay }) {
   return (
     <TableCard<TillTakings>

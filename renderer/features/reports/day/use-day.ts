@@ -13,8 +13,9 @@ import { rowsOf, useReports } from '../use-reports'
 import { type ReconciliationDay, strayCashOf } from './figures'
 
 /**
- * Loads a day from the drawers and the reports, and reloads it whenever either changes.
- * @returns `day` once the reports have caught up with every Z report and movement, so that the two sources are consistent
+ * Loads a day's data from the drawers and the reports, and reloads it whenever either changes.
+ * @returns the data, with `day` set only once the reports include every Z report and movement, so that the two sources
+ * are consistent
  */
 export function useDay(day: string, currency: string, drawers: DrawersState) {
   const filter = { from: day, until: day, currency }
@@ -24,7 +25,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     again,
   } = useReports([{ names: ['by-shift', 'card-payments', 'safe', 'owed'], filter }])
   const open = drawers.drawers.flatMap(({ shift }) => shift ?? [])
-  // Include the next day, which has the bank bag prepared in the morning.
+  // Include the next day, because the bank bag is prepared the next morning.
   const closed = useRead(
     async () => ({ ...(await terminal.drawers.days({ from: day, until: plusDays(day, 1) })), open }),
     `${page?.revision} ${open.map(({ number, state }) => `${number} ${state}`)}`,
@@ -32,7 +33,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
   const { movedAtRevision = 0 } = closed.answer ?? {}
   const lacksMovement = page !== undefined && page.revision < movedAtRevision
   const copyHasIt = useReportingCopy(copy => copy.phase === 'live' && copy.revision >= movedAtRevision)
-  // Reload even when Live is off, because the manager may have recorded that movement on this page.
+  // Reload even when Live is off, because the manager may have just recorded the missing movement on this page.
   useEffect(() => {
     if (lacksMovement && copyHasIt && state.status === 'idle') again()
   }, [lacksMovement, copyHasIt, state.status, again])
@@ -72,7 +73,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       safe: { atEndMinor, nowMinor, differenceMinor },
     }
   }, [page, closed.answer, lacksMovement, day, currency, drawers.today])
-  // Not in an effect: the figures must be rendered by the time `isReading` ends, because printing waits for that.
+  // Do not use an effect: printing starts when `isReading` turns false, so the figures must be rendered by then.
   const [shown, setShown] = useState(fitting)
   if (fitting && fitting !== shown) setShown(fitting)
   const undecided = useUndecided()

@@ -45,7 +45,6 @@ import { workbookOf } from './workbook'
 
 export interface ExportMenuProps {
   page: ReportPage
-  /** The report to export. */
   name: ReportName
   /** The report that gives the page its name, if the page shows more than one. */
   pageName?: ReportName

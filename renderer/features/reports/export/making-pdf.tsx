@@ -2,7 +2,10 @@ import { Dialog } from '@base-ui/react/dialog'
 import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
 
-/** Covers the page, because generating a long PDF blocks the window and queued clicks must not take effect afterwards. */
+/**
+ * Covers the page while a PDF is generated. A long PDF blocks the window, and clicks made in the meantime must not take
+ * effect afterwards.
+ */
 export function MakingPdf() {
   return (
     <Dialog.Root open modal="trap-focus">

@@ -11,7 +11,7 @@ export interface DayFieldProps {
   label: string
   /** `2026-11-20` */
   day: string
-  /** The first day of the period, if this field is its last day. */
+  /** The first day of the period. Set only on the field for the period's last day. */
   least?: string
   onDay(day: string): void
   onFocus?(): void
@@ -20,7 +20,10 @@ export interface DayFieldProps {
 const text = reportsText.filter.refused
 const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
 
-/** Accepts days up to today. Invalid input leaves the page unchanged, and shows an error on Enter, blur or the next action. */
+/**
+ * A date field that accepts days up to today. Invalid input leaves the page unchanged. The error appears on Enter, on
+ * blur or at the user's next action.
+ */
 export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
   const { day: today } = useVenueMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()
@@ -72,8 +75,8 @@ export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldPro
 }
 
 /**
- * While `onStopped` is set, the next Alt shortcut or button click outside `field` is cancelled and calls it instead. This
- * stops the user from saving, printing or approving days other than those just typed.
+ * While `onStopped` is set, cancels the next Alt shortcut or button click outside `field` and calls `onStopped` instead.
+ * This prevents the user from saving, printing or approving days other than the ones just typed.
  */
 function useStopOnce(field: { current: Element | null }, onStopped: (() => void) | undefined): void {
   useLayoutEffect(() => {

@@ -2,10 +2,9 @@ import { useMemo } from 'react'
 import type { EventChoice } from '../rules/choices'
 import { ChoiceField } from './choice-field'
 
-/** Picks a performance. */
 export function EventField(props: {
   label: string
-  /** The text shown while none is chosen. */
+  /** The text shown while no event is selected. */
   none: string
   events: readonly EventChoice[]
   eventId: string | undefined

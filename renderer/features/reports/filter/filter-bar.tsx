@@ -53,7 +53,7 @@ export function FilterBar({
   const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
   const { productionId: _production, eventId: _event, priceKey: _price, ...anyProduction } = anyType
-  // Reset these, because a production has its own currency and is shown by date.
+  // Reset the currency and row mode, because a production has its own currency and is shown with a row for each date.
   const { currency: _currency, rows: _rows, ...anew } = anyProduction
   return (
     <fieldset className="flex min-h-8 max-w-full shrink-0 flex-wrap items-center gap-2 print:hidden">
@@ -122,12 +122,12 @@ export function PeriodField(props: {
   const isOwn = typeof period === 'object'
   const listed = new Map(pastPeriods(today).map(days => [keyOf(days), days]))
   function periodOf(value: string): ReportPeriod {
-    // Custom dates start as the days shown, or as today if the period was "everything".
+    // A custom range initially covers the days on screen, or just today if the period was "everything".
     if (value === own) return daysOf(period === 'everything' ? 'today' : period, today)
     return namedPeriods.find(name => name === value) ?? listed.get(value) ?? period
   }
-  // A later first day pushes the last day forward. The last day is restored if `1 Dec` turns out to be a partly typed `1
-  // Dec 2025`.
+  // Moving the first day past the last day moves the last day too. The last day is restored if `1 Dec` turns out to be
+  // the start of `1 Dec 2025`.
   const pushed = useRef<{ chosen: string; until: string }>(undefined)
   function beginOn(from: string, shown: Days) {
     const chosen = pushed.current?.until === shown.until ? pushed.current.chosen : shown.until

@@ -5,7 +5,7 @@ import { narrowedTo } from '../rules/narrowed'
 
 const text = reportsText.filter.narrowed
 
-/** Shows the filters set by clicking a row in another report, and lets the user clear them. */
+/** Shows the filters that were set by clicking a row in another report, and lets the user clear them. */
 export function Narrowed({ asked, onAsk }: { asked: ReportSelection; onAsk(asked: ReportSelection): void }) {
   const { seller: _seller, terminalId: _till, method: _method, priceKey: _price, ...others } = asked
   const { weekday: _weekday, hour: _hour, extra: _extra, ...ofRun } = others

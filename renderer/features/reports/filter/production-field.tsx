@@ -2,10 +2,9 @@ import { useMemo } from 'react'
 import type { ProductionChoice } from '../rules/choices'
 import { ChoiceField } from './choice-field'
 
-/** Picks a production. */
 export function ProductionField(props: {
   label: string
-  /** The text shown while none is chosen. */
+  /** The text shown while no production is selected. */
   none: string
   productions: readonly ProductionChoice[]
   productionId: string | undefined

@@ -19,7 +19,7 @@ export function TicketField({
   const { ticket = all, ...anyTicket } = asked
   const { answer } = useRead(() => terminal.events.lists())
   const inUse = answer?.ticketTypes.filter(({ events }) => events > 0).map(({ name }) => name) ?? []
-  // A link may name a type that no event sells any more.
+  // A link can specify a ticket type that is no longer on sale for any event.
   const names = [...new Set([all, ...inUse, ticket])]
   return (
     <div className="w-44">

@@ -30,8 +30,8 @@ const readAll = async (today: string) => {
 const afterPageMs = 1_500
 
 /**
- * Caches the choices across pages, because five years of them take as long to load as a report. They are refreshed on
- * each page change and when a date goes off sale.
+ * Caches the choices across pages, because loading five years of choices takes as long as loading a report. They are
+ * refreshed on each page change and when a performance goes off sale.
  */
 export function WithChoices({ children }: { children: ReactNode }) {
   const told = useTelling()

@@ -123,8 +123,9 @@ function Figure({ name, value, note, children }: FigureProps) {
 const mostShown = 9.99
 
 /**
- * The change from the earlier period: an arrow, a percentage and the earlier figure. While the period is in progress, the
- * percentage does not refer to the headline figure, so its cut-off hour is shown instead.
+ * Shows the change from the earlier period: an arrow, a percentage and the earlier figure. While the period is in
+ * progress, the percentage is not based on the headline figure, so the hour at which the comparison stops is shown
+ * instead.
  */
 function Change(props: {
   now: number
@@ -134,7 +135,7 @@ function Change(props: {
 }) {
   const { now, before = 0, upTo } = props
   const share = changeOf(now, before)
-  // Until the hour of the first sale has ended, "−100%" would appear under a non-zero figure.
+  // Otherwise "−100%" would appear under a non-zero figure until the end of the hour in which the first sale was made.
   if (share === undefined || (upTo && now === 0)) return null
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (

@@ -6,7 +6,7 @@ import { type DayAndHour, type Days, eachDay, lengthOf, placeInDay } from '../ru
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
-/** A single day accumulates by hour, and a longer period by day. */
+/** The running total is by hour for a single day, and by day for a longer period. */
 export const stepsReportOf = (days: Days) => (lengthOf(days) === 1 ? 'by-time' : 'by-day')
 
 interface RunningTotalSource {
@@ -22,7 +22,7 @@ interface RunningTotalSource {
   told: ValueFormatContext
 }
 
-/** Cumulative net sales, alongside the earlier period and the target. Each point links to the orders that it added. */
+/** Cumulative net sales, alongside the earlier period and the target. Each point links to the orders for its day or hour. */
 export function runningTotal(source: RunningTotalSource): Points {
   const { report, rows, earlier, asked, told } = source
   const { at } = columnOf(report, 'net')
@@ -51,7 +51,7 @@ export function runningTotal(source: RunningTotalSource): Points {
 }
 
 interface RunningTotalStep {
-  /** The step's day or hour, and the ones that it is compared with. */
+  /** The step's day or hour, and the earlier days or hours that it is compared with. */
   key: string | number
   keysBefore: (string | number)[]
   label: string

@@ -18,7 +18,7 @@ const text = reportsText.target
 interface TargetsProps {
   targets: Targets
   currency: string
-  /** The form opens on the year of this day. */
+  /** The form initially shows the year that contains this day. */
   day: string
   onChanged(): void
 }

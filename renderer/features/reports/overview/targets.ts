@@ -3,8 +3,8 @@ import { type Days, eachDay, lengthOf, monthOf } from '../rules/days'
 
 /**
  * The cumulative target at the end of each day. A month's target is spread evenly over its days.
- * @returns `missingOn`, the first day whose month has no target, if there is one, since a partial target would flatter
- * the sales
+ * @returns `missingOn` if a month has no target, because a partial target would make sales look too good. It is the first
+ * day without a target.
  */
 export function runningTarget(
   targets: Targets,

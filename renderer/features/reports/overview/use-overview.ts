@@ -17,7 +17,7 @@ import { runningTarget } from './targets'
 export const usual = '28-days'
 export type OverviewFigures = ReturnType<typeof useOverview>
 
-/** The current month is drawn to its last day, to show its target. The `everything` period starts at the first sale. */
+/** For the current month, the axis runs to the last day to show the target. For `everything`, it starts at the first sale. */
 function axisOf(period: ReportPeriod, today: string, firstSale = today): Days {
   if (period === 'month') return monthOf(today)
   return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)

@@ -3,16 +3,19 @@ import { runsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 import { shareText } from '../rules/value-text'
 
-/** The minimum gap between a row's share sold and the run's for a highlight, and the minimum tickets for a comparison. */
+/**
+ * A row is highlighted only if its share sold differs from the run's by at least `leastGap`. A comparison needs at least
+ * `leastTickets` tickets.
+ */
 const leastGap = 0.15
 const leastTickets = 20
-/** Below this share sold, a few parties can determine which row leads. */
+/** If less than this share is sold, a few parties are enough to determine which row comes first. */
 const leastShare = 0.1
-/** At or above this share sold, the whole run could support higher prices. */
+/** If at least this share is sold, the whole run could support higher prices. */
 const fullShare = 0.9
 const text = runsText.demand
 
-/** Describes which zone or weekday sells much better than the run overall, and which much worse. */
+/** Describes which zone or weekday sells much better than the run as a whole, and which sells much worse. */
 export function demandIn(
   name: 'run-zones' | 'run-weekdays',
   rows: readonly ReportRow[],
@@ -37,7 +40,7 @@ export function demandIn(
     ranked.filter(entry => shareText(entry.share) === shareText(share)).map(entry => entry.label)
   const found = [
     best.share - overall >= leastGap && text.strong(levelWith(best), shareText(best.share)),
-    // Early in the sale, no row can lag by the full gap.
+    // When few tickets have been sold, no row can be as much as `leastGap` behind, so use a smaller threshold.
     overall - worst.share >= Math.min(leastGap, overall / 2) &&
       text.weak(levelWith(worst), shareText(worst.share)),
   ]

@@ -13,7 +13,7 @@ import { plansOf, type RunPlan, type SeatFigure, seatFigures } from './seat-figu
 
 const text = runsText.plan
 
-/** Shows a run's share sold or average price on the seating plan. Defaults to the plan used by the most dates. */
+/** Shows a run's share sold or average price on the seating plan. Defaults to the plan that most of the dates use. */
 export function PlanPage() {
   const chosen = useRun()
   const { run, told, about } = chosen

@@ -17,7 +17,7 @@ import { figuresOn, type RunPlan, type SeatFigure, shadesOf } from './seat-figur
 
 const text = runsText.plan
 
-/** One plan of a run, with each seat shaded by a figure, and its legend. */
+/** One of a run's seating plans and its legend. Each seat is shaded according to the selected figure. */
 export function RunMap({ run, shown, figure }: { run: ProductionRun; shown: RunPlan; figure: SeatFigure }) {
   const { eventId } = shown
   useEffect(() => showInventory(eventId), [eventId])

@@ -1,7 +1,7 @@
 import type { SeatPlan } from '../../../seat-plan/plan'
 import type { ReportRow } from '../rules/table'
 
-/** A seat's sales across the dates on which it was on sale. `average` is 0 if it was only ever given away. */
+/** A seat's sales over all the dates for which it was on sale. `average` is 0 if the seat was only ever given away. */
 interface SeatFigures {
   dates: number
   sold: number
@@ -33,7 +33,7 @@ export function plansOf(rows: readonly ReportRow[]): RunPlan[] {
   return [...plans.values()]
 }
 
-/** The figures of each seat, by its index in the plan. */
+/** The figures for each seat, in the order of the plan's seat indexes. */
 export function figuresOn(plan: SeatPlan, run: RunPlan): SeatFigures[] {
   const seats = Array<SeatFigures>(plan.count).fill({ dates: run.dates, sold: 0, full: 0, average: 0 })
   for (const { areaId, indexOfSlot } of plan.areas) {
@@ -50,7 +50,7 @@ export function figuresOn(plan: SeatPlan, run: RunPlan): SeatFigures[] {
 const shades = 5
 
 /**
- * Buckets the sold seats into five equal steps, from the highest value (shade 0) to the lowest.
+ * Divides the sold seats into five equal bands, from the highest value (shade 0) to the lowest.
  * @returns `steps`: the shades in use, each with its range of values
  */
 export function shadesOf(seats: readonly SeatFigures[], figure: SeatFigure) {

@@ -3,7 +3,7 @@ import { booksText, reportsText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
-/** A chart of one column, with all its points. Bars include cents because they show prices. */
+/** Charts one report column without omitting any points. Bars include cents because they show prices. */
 export function figureChart(
   as: Points['as'],
   { kind, heading }: TableColumn,

@@ -14,7 +14,7 @@ export interface Paced {
   rows: readonly ReportRow[]
 }
 
-/** Refunds more than this many days after the last night share one point, so that they do not compress the rest of the chart. */
+/** Refunds made more than this many days after the last night share one point, so that they do not squash the chart. */
 const daysDrawnAfter = 30
 
 const daysAt = columnOf('run-pace', 'days').at
@@ -22,7 +22,7 @@ const daysToGo = ({ firstNight }: ProductionRun, day: string) =>
   lengthOf({ from: day, until: firstNight }) - 1
 const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[daysAt])) ?? []
 
-/** A run's cumulative total a given number of days before its first night. */
+/** A run's cumulative total as it stood `days` days before the first night. */
 const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number =>
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
@@ -41,8 +41,8 @@ function totalsOn(axis: readonly number[], paced: Paced, figure: PaceFigure, tod
 }
 
 /**
- * A point for each day, from the day before either run's first sale to the last night of `own`, or its last refund. The
- * runs are aligned on their first nights.
+ * Returns a point for each day, with both runs aligned on their first nights. The points start the day before the
+ * earliest sale of either run, and end at the current run's last night or last refund.
  */
 export function pacePoints(
   current: Paced,

@@ -15,7 +15,7 @@ import { useRun } from './use-run'
 
 const text = runsText.pace
 
-/** A production's sales: against its potential, against an earlier production and by date. */
+/** Shows a production's sales compared with its potential, compared with an earlier production, and by date. */
 export function ProductionPage() {
   const [asked, ask] = useAsked()
   const chosen = useRun()

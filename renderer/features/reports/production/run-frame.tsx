@@ -19,7 +19,7 @@ import type { ChosenRun } from './use-run'
 interface RunFrameProps extends Pick<ExportMenuProps, 'chart' | 'legend'> {
   chosen: ChosenRun
   read: ReturnType<typeof useReports>
-  /** The report for the table and exports, and the report that gives the page its name, if different. */
+  /** `name` is the report used for the table and exports. `pageName` is the report that the page is named after, if different. */
   name: ReportName
   pageName?: ReportName
   hrefOf(row: ReportRow): string | undefined

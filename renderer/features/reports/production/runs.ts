@@ -34,7 +34,7 @@ export function runOf(runs: readonly ProductionRun[], productionId: string, curr
   return own.find(run => run.currency === currency) ?? bestSelling(own)
 }
 
-/** The default run: the best seller that has not ended, or otherwise the latest with any sales. */
+/** The default run: the best-selling run that has not ended or, failing that, the latest run with any sales. */
 export function usualRun(runs: readonly ProductionRun[], today: string): ProductionRun | undefined {
   const selling = runs.filter(({ sold }) => sold > 0)
   return bestSelling(selling.filter(({ lastNight }) => lastNight >= today)) ?? selling[0] ?? runs[0]
@@ -48,8 +48,8 @@ export const runsBefore = (
   runs.filter(run => run.sold > 0 && run.firstNight <= firstNight && run.productionId !== productionId)
 
 /**
- * The latest of the most similar runs, which must share this run's name or type. Each criterion narrows the candidates,
- * unless it would eliminate them all.
+ * Finds the most similar earlier run, preferring the latest. It must have the same name or type as this run. Each
+ * criterion narrows down the candidates, but is skipped if it would eliminate them all.
  */
 export function mostAlike(
   earlier: readonly ProductionRun[],

@@ -12,7 +12,7 @@ import type { ChosenRun } from './use-run'
 const text = runsText.pace
 
 /**
- * The running totals chart, its figure selector and a summary of the run's progress.
+ * Provides the chart of running totals, its figure selector and a summary of the run's progress.
  * @param pages the report results for the run and for `other`
  */
 export function usePace(

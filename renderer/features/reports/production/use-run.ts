@@ -9,7 +9,7 @@ import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { type ProductionRun, runOf, runsOf, usualRun } from './runs'
 
-/** The run that the URL identifies by production or by one of its dates, falling back to the default run. */
+/** The run that the URL specifies, either by production or by one of its dates. Falls back to the default run. */
 export function useRun() {
   const [asked] = useAsked()
   const { day: today } = useVenueMoment()
@@ -18,7 +18,7 @@ export function useRun() {
   const listed = useReports([{ names: ['runs'], filter: always }])
   const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
   const wanted = chosenIn(choices, asked).production?.productionId ?? asked.productionId ?? asked.eventId
-  // The page stays on the production that it opened with, even if another overtakes it.
+  // The page keeps showing its initial production, even if another one becomes the best seller.
   const opened = useRef<string>(undefined)
   opened.current ??= usualRun(runs, today)?.productionId
   const run = runOf(runs, wanted ?? opened.current ?? '', asked.currency)
@@ -30,7 +30,7 @@ export function useRun() {
     productions: choices.productions,
     told: useTelling(run?.currency),
     labelOf: ({ productionId, name }: ProductionRun) => chosenIn(choices, { productionId }).label ?? name,
-    /** The queries for these reports about a run. Empty if there is no run. */
+    /** Builds the queries for the named reports on a run. Returns none if there is no run. */
     about: (of: ProductionRun | undefined, ...names: ReportName[]): ReportQuestion[] =>
       of ? [{ names, filter: { ...always, productionId: of.productionId, currency: of.currency } }] : [],
   }

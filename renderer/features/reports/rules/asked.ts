@@ -15,7 +15,7 @@ export const rowKinds = ['productions', 'dates'] as const
 export interface ReportSelection extends Pick<ReportFilter, ReportFilterKey> {
   /** If omitted, the page's default period is used. */
   period?: ReportPeriod
-  /** The event to compare with. Empty means no comparison; undefined means the last similar event. */
+  /** The event to compare with. An empty string means no comparison, and undefined means the most recent similar event. */
   against?: string
   /** Defaults to productions, or to dates if a production is selected. */
   rows?: (typeof rowKinds)[number]
@@ -58,7 +58,8 @@ export function filterOf(asked: ReportSelection, otherwise: NamedPeriod, today: 
 
 /**
  * The filter to carry over to the next view. View-specific parameters are dropped.
- * @param setAside the filter that this view opened without; it is restored unless the view was given its own
+ * @param setAside the filter that was set aside when this view opened. It is restored unless a new filter was set in this
+ * view.
  */
 export function carriedOn(asked: ReportSelection, setAside: ReportSelection = {}): ReportSelection {
   const { period } = setAside
@@ -67,7 +68,7 @@ export function carriedOn(asked: ReportSelection, setAside: ReportSelection = {}
   return carried
 }
 
-/** Only the days and the currency. */
+/** Keeps only the period and the currency. */
 export const ofWholeVenue = ({ period, currency }: ReportSelection): ReportSelection => ({
   ...(period && { period }),
   ...(currency && { currency }),

@@ -25,9 +25,9 @@ export interface EventChoice {
 export interface ProductionChoice {
   productionId: string
   name: string
-  /** Its first and last day, formatted for display. */
+  /** The production's first and last day, formatted for display. */
   when: string
-  /** Its name, plus `when` if it has only one date or another production has the same name. */
+  /** The production's name, plus `when` if it has only one date or another production has the same name. */
   label: string
   /** Earliest first. */
   dates: readonly EventChoice[]
@@ -41,7 +41,7 @@ export interface ProgrammeChoices {
 
 export const marked = (text: string, mark: string | undefined) => (mark ? `${text} · ${mark}` : text)
 
-/** A group of dates has a status label only if they all share it. */
+/** A group of dates has a status label only if all the dates have the same status. */
 const markOfAll = (dates: readonly EventChoice[]) =>
   dates.every(({ mark }) => mark === dates[0]?.mark) ? dates[0]?.mark : undefined
 

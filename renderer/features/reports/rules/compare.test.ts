@@ -10,7 +10,7 @@ it('compares only the completed hours of a day in progress', () => {
     [18, 4, 4_000, 0, 0, 4_000, 4],
     // A refund of 25.00.
     [19, -2, 0, -2_500, 0, -2_500, 0],
-    // After midnight it is still the same business day, and later than 18:00.
+    // An hour after midnight belongs to the same business day, so it counts as later than 18:00.
     [1, 3, 3_000, 0, 0, 3_000, 3],
   ]
   expect(soldFrom(byTime, 18, venue)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })

@@ -36,7 +36,10 @@ export function comparisonOf(
   return { days, upTo: isRunning ? now : undefined }
 }
 
-/** For whole months, the same number of preceding months. For the current month, the same days of last month. */
+/**
+ * For a period of whole months, returns the same number of months just before it. For the current month, returns the same
+ * days of last month.
+ */
 function monthsBefore(period: ReportPeriod, shown: Days): Days | undefined {
   const months = period !== '28-days' && wholeMonthsIn(shown)
   if (months) return monthsUntil(shown.from, months, 1)
@@ -57,8 +60,8 @@ export interface SalesTotals {
 }
 
 /**
- * The sales on a period's last day from this hour onwards. A day in progress is compared with the same hours of an
- * earlier day, because against the whole day every morning would look like a disaster.
+ * The sales on a period's last day from the given hour onwards. A day in progress is compared with the same hours of an
+ * earlier day. Compared with a whole day, every morning would look like a disaster.
  */
 export function soldFrom(
   byTime: ReportPage['reports'][number]['rows'],

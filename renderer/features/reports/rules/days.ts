@@ -24,7 +24,7 @@ export type ReportPeriod = NamedPeriod | Days
 
 /** The settings that define a venue's business days. */
 export interface BusinessDaySettings {
-  /** IANA name */
+  /** An IANA time zone name. */
   timeZone: string
   /** When one business day ends and the next begins, such as `04:00`. */
   businessDayStartsAt: string
@@ -56,7 +56,6 @@ export function placeInDay(
   return (hour - Number.parseInt(businessDayStartsAt, 10) + 24) % 24
 }
 
-/** Adds a number of days to `day`. */
 export function plusDays(day: string, days: number): string {
   return new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 }
@@ -103,7 +102,7 @@ export const monthsUntil = (day: string, months: number, earlier = 0): Days => (
 /** The whole month that contains a day. */
 export const monthOf = (day: string): Days => monthsUntil(day, 1)
 
-/** The number of months in the range, or undefined unless it consists of whole months. */
+/** The number of months in the range, or undefined if the range does not consist of whole months. */
 export function wholeMonthsIn({ from, until }: Days): number | undefined {
   const numberOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7))
   const isWhole = from === monthOf(from).from && until === monthOf(until).until

@@ -4,7 +4,7 @@ import { addressOf, type ReportSelection } from './asked'
 import { columnOf, type ReportRow } from './table'
 
 /**
- * A row's link: to another report about that row alone, for the same period, or to an order.
+ * The link for a row. It opens either an order, or another report filtered to that row for the same period.
  *
  * @param asked the current report's parameters, including its period
  */

@@ -1,6 +1,9 @@
 import { daysOf, plusDays, type ReportPeriod } from './days'
 
-/** The last day with sales up to the `usual` day, as a named period if possible. Falls back to today if that has sales. */
+/**
+ * The last day with sales on or before the `usual` day, as a named period if possible. Falls back to today if there have
+ * been sales today.
+ */
 export function openingPeriod(
   usual: 'today' | 'yesterday',
   daysWithSales: readonly string[],

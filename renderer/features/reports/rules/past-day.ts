@@ -2,7 +2,7 @@ import { reportsText } from '../../../ui/text/later'
 import { readTyped } from '../../../ui/typed-moment'
 import { firstDay, monthOf, plusDays } from './days'
 
-/** How many days to look back for a weekday, a date without a year, and 29 February. */
+/** The number of days to look back to find a weekday, a date without a year, or 29 February. */
 const reaches = [0, 6, 365, 1_460]
 
 /** Turns a month name, such as `Oct` or `Nov 2026`, into the first of that month. Undefined for any other text. */
@@ -23,8 +23,8 @@ export function readPastDay(typed: string, today: string): string | undefined {
   if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
     return plusDays(today, -1)
   if (yearIn(typed)) return `${yearIn(typed)}-01-01`
-  // Reject month-first dates. A user who types `11/30` also means November by `11/1` in the other field, and needs to be
-  // told that the day comes first.
+  // Reject month-first dates. A user who types `11/30` here will also mean November when typing `11/1` in the other
+  // field, so they need to be told that the day comes first.
   if (Number(/^\d\d?[/.-](\d\d?)(?!\d)/.exec(typed.trim())?.[1]) > 12) return undefined
   const nextAfter = (daysAgo: number) => {
     // A time without a date resolves to the day in the last argument, which is early enough to be rejected.
@@ -42,8 +42,9 @@ export function readPastDay(typed: string, today: string): string | undefined {
 }
 
 /**
- * Parses the last day of a period. A date without a year uses the year of `first`, or the next year if it would otherwise
- * fall before `first`. Later days in this month mean today, so that the month's end can be entered in advance.
+ * Parses the last day of a period. A date without a year takes the year of `first`, or the next year if it would
+ * otherwise fall before `first`. A future day in the current month is read as today, so that the end of the month can be
+ * entered in advance.
  */
 export function readLastDay(typed: string, today: string, first: string): string | undefined {
   if (yearIn(typed)) return today.startsWith(typed.trim()) ? today : `${yearIn(typed)}-12-31`

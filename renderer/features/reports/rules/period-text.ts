@@ -24,7 +24,7 @@ export function daysText({ from, until }: Days): string {
   return from === until ? dayText(from) : `${dayText(from)} – ${dayText(until)}`
 }
 
-/** `Fri 13 Nov`, `All Fri 13 Nov` when compared with a day in progress, or a range of days. */
+/** `Fri 13 Nov`, or `All Fri 13 Nov` if the current day is still in progress, or a range of days. */
 export function nameOfComparison({ days, upTo }: ComparisonPeriod): string {
   if (lengthOf(days) > 1) return daysText(days)
   return upTo ? reportsText.cards.allOf(daysText(days)) : daysText(days)

@@ -6,7 +6,7 @@ import { leadOf } from './leads'
 const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
 
 /**
- * A view's contents: productions or their dates, the chart type, and the links for rows and the chart.
+ * Determines what a view shows: productions or their dates, the chart type, and the links for the rows and the chart.
  * @param asked the parameters, including the view's period
  */
 export function shownIn(view: PlainReport, { rows: wanted, ...asked }: ReportSelection) {

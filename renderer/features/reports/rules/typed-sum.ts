@@ -3,8 +3,8 @@ import { typedMinor } from '#shared/base/money'
 import { format } from '../../../ui/text'
 
 /**
- * Like `typedMinor`, for amounts in the thousands such as a target. It also accepts `€2,500` as written in the screen's
- * language. Price and cash fields do not, because there it could be 2.50 with an extra zero.
+ * Like `typedMinor`, but for amounts in the thousands, such as a target. It also accepts a thousands separator in the
+ * screen's language, as in `€2,500`. Price and cash fields reject this, because it could be 2.50 with an extra zero.
  */
 export function typedSum(typed: string, currency: string, decimalMark: string = format.decimalMark) {
   const mark = /^[^\d.,]*[1-9]\d{0,2}([.,])\d{3}[^\d.,]*$/.exec(typed)?.[1]

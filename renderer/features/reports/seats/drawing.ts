@@ -2,10 +2,13 @@ import { isPlain, type SeatDrawing } from '../../../seat-map/scene'
 import { cross, dot, square } from '../../../seat-map/shapes'
 import { held, reserved, type SeatSales, unsold } from './seat-sales'
 
-/** Half a seat's width, in pitches. Seats only a few pixels wide have no gaps, so a large hall reads as one solid image. */
+/**
+ * Half a seat's width, in seat pitches. Seats that are only a few pixels wide are drawn without gaps, so that a large
+ * hall looks like one solid image.
+ */
 const half = { sold: 0.43, other: 0.37, farOut: 0.5 }
 
-/** Fills sold seats with a colour for their time of sale. Other seats are outlined, and marked if reserved or blocked. */
+/** Fills each sold seat with a colour that shows when it was sold. Other seats are outlined, and marked if reserved or blocked. */
 export function salesDrawing({ condition }: Pick<SeatSales, 'condition'>): SeatDrawing {
   return {
     groupCount: held + 1,

@@ -4,7 +4,7 @@ import { count } from '../../../ui/text'
 import { booksText, reportsText } from '../../../ui/text/later'
 import { columnOf, type ReportRow, sumOf } from '../rules/table'
 
-/** The colours of shared/events/sale-ranges, for SVG shapes: printing omits backgrounds, but keeps shapes. */
+/** The colours for shared/events/sale-ranges. They are SVG styles, because shapes are printed but backgrounds are not. */
 export const rangeLooks = [
   'fill-early-1 stroke-early-1-line',
   'fill-early-2 stroke-early-2-line',
@@ -22,7 +22,7 @@ const columns = {
 }
 const text = reportsText.seats
 
-/** Explains the seat colours, with the total number of seats in each. */
+/** Explains the seat colours and shows the number of seats of each colour. */
 export function SalesLegend({ rows }: { rows: readonly ReportRow[] }) {
   return (
     <section aria-label={text.legend}>

@@ -25,7 +25,7 @@ export interface SalesMapProps {
   keys?: string
 }
 
-/** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
+/** The pointer picks the nearest seat within this distance, measured in seat pitches, or in pixels if seats are small. */
 const reach = { pitches: 0.62, pixels: 5 }
 const nothing = () => {}
 

@@ -2,19 +2,19 @@ import { saleRanges } from '#shared/events/sale-ranges'
 import type { SeatPlan } from '../../../seat-plan/plan'
 import { columnOf, type ReportRow } from '../rules/table'
 
-/** A seat's condition is an index into shared/events/sale-ranges if it is sold, or else one of these. */
+/** A sold seat's condition is an index into shared/events/sale-ranges. Any other seat has one of these conditions. */
 export const unsold = saleRanges.length
 export const reserved = unsold + 1
 export const held = unsold + 2
 
-/** When and for how much each of an event's seats was sold, by seat index, according to the reporting copy. */
+/** The time and price at which each of an event's seats was sold, indexed by seat. Taken from the reporting copy. */
 export interface SeatSales {
   plan: SeatPlan
   condition: Uint8Array
   /** Milliseconds since 1970. */
   soldAt: Float64Array
   paidMinor: Float64Array
-  /** The reason for each blocked seat. */
+  /** The reason why each blocked seat is blocked. */
   heldFor: ReadonlyMap<number, string>
 }
 

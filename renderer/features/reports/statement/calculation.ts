@@ -37,7 +37,10 @@ export function isGuaranteePaid(of: SettlementDraft, before: readonly Settlement
   return whole.earnedMinor > whole.byShareMinor
 }
 
-/** The calculation from net to amount due. A supplement recalculates the total and deducts the amounts settled in `before`. */
+/**
+ * The calculation from the net amount to the amount due. A supplement recalculates the total and deducts the amounts
+ * already settled in `before`.
+ */
 export function stepsToDue(of: SettlementDraft, before: readonly SettlementDraft[]): CalculationRow[] {
   const { shareBasisPoints: share, commissionBasisPoints: commission, royaltyBasisPoints: royalty } = of
   const { guaranteeMinor, costsMinor, costsFor, dueMinor, currency } = of

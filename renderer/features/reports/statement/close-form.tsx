@@ -35,7 +35,7 @@ interface CloseProps {
   onClosed(draft: SettlementDraft): void
 }
 
-/** Closes a draft once the manager has chosen a payment method and confirmed the figures. */
+/** Closes a draft settlement once the manager has chosen a payment method and confirmed the figures. */
 export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed }: CloseProps) {
   const [ids] = useState(createTryIds)
   const paidBy = draft.dueMinor === 0 ? 'transfer' : way

@@ -28,7 +28,7 @@ interface DraftProps {
   onClosed(draft: SettlementDraft): void
 }
 
-/** A preview of the settlement for these events on the entered terms, with the form that closes it. */
+/** Previews the settlement for these events using the terms entered, and shows the form for closing it. */
 export function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
   const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
   const venue = useTerminal(({ welcome }) => welcome?.venueName) ?? ''

@@ -5,8 +5,9 @@ import { named } from '../../../ui/text'
 type SettlementDate = Pick<SettlementLine, 'eventId' | 'event' | 'starts'>
 
 /**
- * Names the productions of these dates, with the first and last day. If a production's dates have different names, uses
- * its current name if any date has it, or else the name of its last date.
+ * Describes these dates by naming their productions and the first and last day. If a production's dates have different
+ * names, its current name is used, provided that one of the dates has that name. Otherwise the name of its last date is
+ * used.
  * @param productionOf looks up the production by event id
  */
 export function runInWords(

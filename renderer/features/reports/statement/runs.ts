@@ -7,8 +7,8 @@ export interface SettlementRun {
   productionId: string
   lines: SettlementLine[]
   /**
-   * The dates selected by ticking the production: its unsettled dates, falling back to those of a changed settlement,
-   * then to those of its latest settlement.
+   * The dates that are selected when the production is ticked. These are its unsettled dates or, if there are none, the
+   * dates of a changed settlement or else of its latest settlement.
    */
   due: string[]
 }
@@ -62,7 +62,7 @@ export function dealOf(
   return JSON.stringify([run?.productionId, run?.lines.find(isFirst)?.presenter, settled.get(first)?.number])
 }
 
-/** Finds a settlement whose guarantee covers other dates of the selected productions, since it must not be paid twice. */
+/** Finds a settlement whose guarantee covers other dates of the selected productions. A guarantee must not be paid twice. */
 export const guaranteedBeside = <Own extends Pick<Settlement, 'guaranteeMinor'>>(
   chosen: readonly string[],
   runs: readonly SettlementRun[],

@@ -43,7 +43,7 @@ interface Unsaved {
 /** Entered terms are kept when the user selects another production or opens another page. */
 const useUnsaved = unsavedDrafts<Unsaved>(({ chosen }) => chosen !== undefined)
 
-/** The date selection and terms, next to the resulting statement. The URL can specify the initial selection. */
+/** Shows the date selection and terms next to the resulting statement. The URL can specify the initial selection. */
 export function Settling({ closed, lines, currency, changed, isHidden, onClosed, children }: SettlingProps) {
   const [{ productionId, eventId }] = useAsked()
   const { events } = useChoices()

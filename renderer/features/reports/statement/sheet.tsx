@@ -24,7 +24,7 @@ interface SheetProps extends SettlementTotalsProps {
   children?: ReactNode
 }
 
-/** The statement, the same on the screen and on paper. The tables come last, since they may fill pages. */
+/** The statement, which looks the same on screen and in print. The tables come last because they can run to several pages. */
 export function Sheet({ venue, letterhead, sales, children, ...sums }: SheetProps) {
   const { of, before } = sums
   const told = useTelling(of.currency)

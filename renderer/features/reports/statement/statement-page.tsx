@@ -30,7 +30,7 @@ export function StatementPage() {
     isOld,
     isWaiting,
   } = useReports([{ names: ['statement-dates'], filter }])
-  // Entering the numbers from printed documents may change the next settlement number.
+  // The next settlement number can change when a user enters the numbers from printed documents.
   const asksPaper = useDrawers(venue => venue?.asksPaperOf !== undefined)
   const stored = useRead(() => terminal.reports.settlements({}), `${page?.revision} ${asksPaper}`)
   const closed = stored.answer

@@ -7,7 +7,7 @@ export interface TypedCost {
   amount: string
 }
 
-/** The fields of the terms. They all begin empty, so that nothing is agreed by default. */
+/** The form fields for the terms. They all start empty, so that no term is agreed by default. */
 export const blankTerms = {
   share: '',
   guarantee: '',
@@ -25,7 +25,7 @@ export const rateIn = (typed: string) => typedBasisPoints(typed.trim() || '0')
 
 /**
  * @param settled the terms of the settlement being supplemented; if given, only the costs are read
- * @returns the terms, or the reason they are invalid
+ * @returns the terms, or the reason why they are invalid
  */
 export function readTerms(
   typed: TypedTerms,

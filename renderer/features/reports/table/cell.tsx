@@ -15,7 +15,7 @@ export interface CellProps {
   mark?: string | undefined
 }
 
-/** Text is truncated to the column width set by the sizing row. In print, it wraps instead. */
+/** On screen, text is truncated to the column width that the sizing row sets. In print, it wraps instead. */
 const textLook = 'block truncate not-print:contain-inline-size print:whitespace-normal'
 
 export function Cell({ column, value, told, href, mark }: CellProps) {

@@ -34,7 +34,7 @@ export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTablePro
   const choices = useChoices()
   const markOf = useMemo(() => marksIn(name, choices), [name, choices])
   const ofDate = columns.find(({ heading }) => heading === 'performance' || heading === 'firstDate')
-  // Show the year either on all of a table's dates or on none.
+  // Either all the dates in a table show the year, or none do.
   const told = useMemo(() => {
     const dated = columns.filter(({ kind }) => kind === 'day' || kind === 'instant')
     return { ...ofPage, withYears: dated.some(({ at }) => rows.some(row => isFar(String(row[at])))) }
@@ -110,7 +110,7 @@ function Gap({ height }: { height: number }) {
   return height > 0 && <tr aria-hidden style={{ height }} />
 }
 
-/** The totals, pinned below the rows. A table with a single row has none. */
+/** The totals row, pinned to the bottom. It is omitted if the table has only one row. */
 function SumRow({
   columns,
   rows,

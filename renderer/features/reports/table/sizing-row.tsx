@@ -23,8 +23,8 @@ function samplesOf(
 }
 
 /**
- * An invisible row that the browser uses to size the columns, so that their widths stay stable while scrolling. Only long
- * text can wrap in this row, so only those columns shrink in a small window.
+ * An invisible row that the browser uses to size the columns, so that their widths stay stable during scrolling. Only
+ * long text can wrap in this row, so only columns with long text shrink in a small window.
  */
 export const SizingRow = memo(
   (props: { columns: readonly TableColumn[]; rows: readonly ReportRow[]; told: ValueFormatContext }) => (

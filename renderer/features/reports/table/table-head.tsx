@@ -36,7 +36,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
                 title={meaningOfColumn(column, booksText)}
                 onClick={() => onOrder({ key: column.key, direction: next })}
                 className={classes(
-                  // Chromium omits buttons from a table head that it repeats on later printed pages.
+                  // Chromium omits buttons when it repeats a table header on later printed pages.
                   'flex min-h-8 w-full items-center gap-1 py-0.5 outline-offset-0 transition-colors hover:text-ink print:contents',
                   isFigure(column) ? 'flex-row-reverse text-right' : 'text-left',
                 )}

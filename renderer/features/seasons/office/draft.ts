@@ -13,7 +13,10 @@ import type { FormProblems } from '../../../ui/use-form'
 
 const say = seasonsText.form.problems
 
-/** A price that has a field in the form. `singlesMinor` is missing if the package has this price but some of its dates do not. */
+/**
+ * A price that has a field in the form. `singlesMinor` is missing if the package offers this price but some of its dates
+ * do not.
+ */
 export type OfferedPackagePrice = Omit<PackagePrice, 'priceMinor'> & { singlesMinor?: number }
 
 export const fieldOf = ({ zone, priceType }: OfferedPackagePrice) =>
@@ -32,7 +35,7 @@ export const draftOf = (pack: Package | undefined) => ({
 })
 export type PackageDraft = ReturnType<typeof draftOf>
 
-/** Parses a draft into terms and validation errors. @param currencies the currencies of its dates */
+/** Parses a draft into terms and validation errors. @param currencies the currencies of the package's dates */
 export function readDraft(
   draft: PackageDraft,
   offered: readonly OfferedPackagePrice[],

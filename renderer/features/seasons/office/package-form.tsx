@@ -46,7 +46,7 @@ export function PackageForm({
   const venueCurrency = useVenueCurrency()
   const currenciesOf = ({ eventIds }: PackageDraft) =>
     eventIds.map(eventId => byId.get(eventId)?.currency ?? pack?.currency ?? venueCurrency)
-  // The available prices are derived from the draft, but the form validates the draft before they are known.
+  // The available prices are derived from the draft, but the form validates the draft before the prices are known.
   const lastOffered = useRef<OfferedPackagePrice[]>([])
   const read = (typed: PackageDraft) => readDraft(typed, lastOffered.current, currenciesOf(typed))
   const isTaken = (name: string) =>

@@ -32,7 +32,7 @@ import { useSalesMark } from './use-sales-mark'
 const { packages: words, subscribers: text } = seasonsText
 const figureNames = Object.keys(text.figures) as (keyof typeof text.figures)[]
 
-/** A package's figures beside last season's, its renewal, and its subscribers. */
+/** Shows a package's renewal, its subscribers, and its figures compared with last season's. */
 export function PackagePage({
   pack,
   packages,
@@ -49,7 +49,7 @@ export function PackagePage({
     state,
     run,
   } = useRead(() => terminal.seasons.subscribers({ packageId }), useSalesMark(pack))
-  /** The count from before a renewal. It is stale, so it must not be shown next to the renewal's result. */
+  /** The count taken before a renewal. It is stale, so it must not be shown next to the renewal's result. */
   const [outdated, setOutdated] = useState<typeof counted>()
   const answer = counted === outdated ? undefined : counted
   const latest = useRef(counted)

@@ -25,7 +25,7 @@ import { useSalesMark } from './use-sales-mark'
 const text = seasonsText.renewal
 const refusedAtOnce = ['SEASON_REFUSED', 'IN_THE_PAST', 'NOT_ON_SALE', 'NOT_FOUND', 'LIMIT_EXCEEDED'] as const
 
-/** Reserves the seats from the `before` package for their subscribers, and lists those who need a manager's attention. */
+/** Reserves each subscriber's seats from the `before` package, and lists the subscribers who need a manager's attention. */
 export function RenewalCard({
   pack,
   before,

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Package } from '#shared/seasons/package'
 import { useEvents } from '../../../stores/events'
 
-/** Counting subscribers reads every order for their dates, so wait for a pause in sales. */
+/** To count subscribers, every order for the package's dates has to be read, so wait for a pause in sales. */
 const pauseMs = 2_000
 
 /** A value that changes after a sale, reservation, payment or refund for one of the package's dates. */

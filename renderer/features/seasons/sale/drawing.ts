@@ -12,7 +12,7 @@ export const seatLooks = {
 export type SeasonSeatStyle = keyof typeof seatLooks
 const groups = Object.keys(seatLooks) as SeasonSeatStyle[]
 
-/** The counter's marks for special seats. */
+/** The symbols for special seats, as used at the counter. */
 export const kindMarks = {
   wheelchair: { sign: '○', draw: circle, size: 0.17 },
   companion: { sign: '•', draw: dot, size: 0.1 },

@@ -28,7 +28,7 @@ import type { SeasonTicketDraft } from './use-request'
 const text = seasonsText.sale
 const priceKeys = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 
-/** The subscribers, with their seats and prices. Adds their tickets to the counter's basket. */
+/** Lists the subscribers with their seats and prices, and adds their tickets to the counter's basket. */
 export function Party({
   pack,
   wished,
@@ -42,7 +42,7 @@ export function Party({
     wished
   const [, navigate] = useLocation()
   const [isOnCard, setOnCard] = useState(false)
-  // If Enter is pressed before the seats have been found, it is deferred until they arrive.
+  // If Enter is pressed before the seats have been found, the action is deferred until they are.
   const [isWanted, setWanted] = useState(false)
   function add(priceType: string) {
     wished.add(priceType, Number(times) || 1)
@@ -63,10 +63,10 @@ export function Party({
       .catch((failure: unknown) => wished.again().then(() => Promise.reject(failure)))
     const eventId = basket?.lines.findLast(line => line.season)?.eventId
     if (!eventId) return
-    // Clear any earlier notice, or its offer would intercept the Enter meant for payment.
+    // Clear any earlier notice. Otherwise, pressing Enter to pay would accept the notice's offer instead.
     notify(undefined)
     navigate(counterPath(wished.map?.eventId ?? eventId))
-    // Renewals are linked to the buyer, so ask for one.
+    // Renewals are linked to the buyer, so ask who the buyer is.
     if (!useTill.getState().buyer) toggleTool('buyer')
   })
   const canHold = hasDates && request.priceTypes.length > 0 && !failed

@@ -29,7 +29,7 @@ export function SeasonMap({
       const state = areas[areaOf(plan, index).areaId]?.[plan.slot[index] ?? 0]
       return state === seatStates.all ? 'all' : state === seatStates.most ? 'most' : 'none'
     })
-    // A seat clicked before a price is chosen stays highlighted.
+    // A seat that is clicked before a price has been chosen stays highlighted.
     for (const { areaId, slot } of shown?.people.map(person => person.seat) ?? (at ? [at] : [])) {
       const index = slot === undefined ? undefined : seatAt(plan, { areaId, slot })
       if (index !== undefined) all[index] = 'chosen'

@@ -14,7 +14,7 @@ import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
 
-/** Selects a seat by name. Typing a letter anywhere starts the name; digits set the number of people. */
+/** Selects a seat by name. Typing a letter anywhere on the screen starts a seat name. Digits set the number of people. */
 export function SeatField({ map, sitAt, refuse, times, setTimes }: SeasonTicketDraft) {
   const plan = useSeatPlan()
   const [typed, setTyped] = useState('')

@@ -12,7 +12,10 @@ const text = seasonsText.sale
 
 type SeasonChoice = Pick<SeasonRequest, 'eventIds' | 'zone' | 'at'>
 
-/** The customer's request for a package, with the seats and map found for it. Both update as other sales are made. */
+/**
+ * The customer's request for a package, with the seats and map found for it. The seats and map are updated as other sales
+ * are made.
+ */
 export function useRequest(pack: Package) {
   const { packageId } = pack
   // Keep the party and each package's selections when the customer asks about another package.

@@ -15,8 +15,8 @@ const text = basketText.yes
 const leave = () => askApproval(undefined)
 
 /**
- * Asks for a supervisor's PIN. Replaces the payment methods, so the cashier cannot do anything else with the basket while
- * it is open. The till then resends the request with the PIN. Changing the basket closes the form.
+ * Asks for a supervisor's PIN, which the till then sends with the repeated request. The form replaces the payment
+ * methods, so the cashier cannot do anything else with the basket while it is open. It closes if the basket changes.
  */
 export function ApprovalForm({ asked }: { asked: ApprovalRequest }) {
   const supervisor = useSupervisor(asked.step, { comps: 1, backMinor: 1, isLate: true })

@@ -98,13 +98,13 @@ export function BasketPanel() {
   const corrected = useCorrecting(state => state.orderId)
   const mailed = useMailing(state => state.orderId)
   const tool = useBasketTool(state => state.tool)
-  // A payment form replaces the tools: together they would leave no room for the lines.
+  // A payment form replaces the tools, because showing both would leave no room for the basket's lines.
   const isForm = (useTender(state => state.panel !== 'notes') && !tool) || isDrawerAsking
   const hasBuyer = useTill(state => state.buyer !== undefined)
   const isLost = sale.step === 'checking' || sale.step === 'not-sold'
-  // The lost-answer card shows the tickets while the sale is checked; the order shows them during a card payment.
+  // The tickets are shown elsewhere: on the lost-response card during a check, and in the order during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
-  // The next customer's tickets need the room, but printer problems are still shown.
+  // Make room for the next customer's tickets, but keep showing printer problems.
   const hasNext = isElsewhere || whole.itemCount > 0
   const printed = done ? papersOf(done) : toldSale
   const bill = isElsewhere

@@ -31,7 +31,7 @@ useTill.subscribe((now, before) => {
   if (now.sale.step !== before.sale.step || now.lastSale?.orderId !== before.lastSale?.orderId) closeTool()
 })
 
-// Close any open form when an exchange starts, or it could add items that the exchange's total does not include.
+// Close any open form when an exchange starts. Otherwise it could add items that the exchange's total does not include.
 useExchange.subscribe(({ exchange }, before) => {
   if (exchange && !before.exchange) closeTool()
 })

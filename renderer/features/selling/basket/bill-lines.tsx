@@ -166,7 +166,7 @@ function useListedMinor(kind: Parameters<typeof listedPrice>[0]): number | undef
   )
 }
 
-/** The reason a ticket was repriced, if it was. */
+/** The reason why a ticket was repriced, if it was. */
 function whyRepriced(line: TicketLine | undefined, currency: string): string | undefined {
   if (!line?.repriced) return undefined
   const { listedMinor, reason } = line.repriced

@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { orderPath } from '../../../ui/paths'
 
-/** The last sale or exchange in one line, once the next customer's tickets need the room. */
+/** A one-line summary of the last sale or exchange, shown when the space is needed for the next customer's tickets. */
 export function BriefStrip(props: {
   label: string
   title: string

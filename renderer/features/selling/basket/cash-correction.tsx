@@ -22,8 +22,8 @@ const text = basketText.cashCorrection
 const onLeave = () => correctCash(undefined)
 
 /**
- * Corrects the total cash received and shows the new change, for when the customer finds coins or the cashier mistypes.
- * With several cash parts, the last one absorbs the difference.
+ * Corrects the total cash received and recalculates the change, for example when the customer finds some coins or the
+ * cashier mistypes. If the payment has several cash parts, the last part absorbs the difference.
  */
 export function CashCorrection({ sale }: { sale: LastSale }) {
   const { orderId, currency } = sale

@@ -5,7 +5,7 @@ import { isTillInUse } from '../../../sale/till-store'
 /** The last sale, while its cash is being corrected. The correction form replaces the sale's strip. */
 export const useCorrecting = create<{ orderId: string | undefined }>(() => ({ orderId: undefined }))
 
-/** Opens the cash correction for the last sale; undefined closes it. */
+/** Opens the cash correction form for the last sale. Pass undefined to close it. */
 export function correctCash(orderId: string | undefined): void {
   useCorrecting.setState({ orderId })
 }

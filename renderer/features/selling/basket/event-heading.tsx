@@ -4,7 +4,7 @@ import { useNow } from '../../../ui/use-now'
 
 const minuteMs = 60_000
 
-/** The event heading above its lines. It stays visible while they scroll. */
+/** The heading above an event's basket lines. It stays visible while the lines scroll. */
 export function EventHeading({ name, start }: { name: string; start: string }) {
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)

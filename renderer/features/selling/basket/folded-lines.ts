@@ -5,7 +5,7 @@ import type { BillLine } from '../../../sale/rules/bill'
 export interface FoldedLine {
   kind: 'folded'
   seats: readonly (BillLine & { kind: 'seat' })[]
-  /** The first seat. All of them have the same price. */
+  /** The first seat. All the seats have the same price. */
   of: TicketLine
 }
 

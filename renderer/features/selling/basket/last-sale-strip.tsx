@@ -16,8 +16,9 @@ import { correctCash } from './correcting'
 import { useIsFresh } from './use-is-fresh'
 
 /**
- * The last sale's number and change, with buttons to correct or undo it. Stays visible while the next sale begins.
- * Until the next key, the change is the largest text on the screen: the cashier says it aloud and counts it out.
+ * Shows the last sale's number and the change due, with buttons to correct or undo the sale. It stays visible as the next
+ * sale begins. Until the next key press, the change is the largest text on the screen, because the cashier says it aloud
+ * and counts it out.
  */
 export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: boolean }) {
   const { orderId, number, tenderedMinor, totalMinor, changeMinor, currency } = sale
@@ -114,7 +115,7 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           kind="quiet"
           size="touch-tight"
           keys={hasChange && !isLarge ? undefined : keyOf('undo')}
-          // Ignore the second click of a double click on the basket's bin icon, which lands here.
+          // Ignore the second click of a double click on the basket's bin icon, because that click lands on this button.
           onClick={({ detail }) => detail < 2 && undoing.ask()}
         >
           {tenderText.undo}

@@ -7,7 +7,7 @@ import { useFormAction } from '../../../ui/use-form-action'
 import { closeTool } from './basket-tool'
 import { LineForm } from './line-form'
 
-/* The basket's tools that take one line of text. */
+/* A form for a voucher code. Like the other basket tools in this file, it takes one line of text. */
 
 export function VoucherForm() {
   const [problem, setProblem] = useState<string>()

@@ -44,7 +44,7 @@ function Checking({ attempt }: { attempt: PaymentAttempt }) {
 }
 
 function NotSold({ attempt, canSellAgain }: { attempt: PaymentAttempt; canSellAgain: boolean }) {
-  // Only a cash sale can be retried directly: a part meant for a card must not be booked as cash.
+  // Only a cash sale can be retried directly, because an amount meant for a card must not be recorded as cash.
   const isCash = attempt.way === 'cash'
   return (
     <LostCard

@@ -40,7 +40,7 @@ export function LostCard(props: {
   )
 }
 
-/** Shows when the call with this id was sent, and the progress of the queries for its outcome. */
+/** Shows when the call with this id was sent, and how the attempts to find out its outcome are going. */
 export function Questions({ id, sentAt }: { id: string; sentAt: number }) {
   const { tries = 1, nextTryAt, why } = useAsking(id) ?? {}
   const timeZone = useTimeZone()

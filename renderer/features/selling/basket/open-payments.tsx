@@ -10,7 +10,7 @@ import { orderPath, withForm } from '../../../ui/paths'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useTender } from '../tender/tender-store'
 
-/** This till's pending card payments that this window is not handling. */
+/** Shows this till's pending card payments, except for any that this window is handling. */
 export function OpenPayments() {
   const paying = useBaskets(state => state.paying)
   const timeZone = useTimeZone()
@@ -23,7 +23,7 @@ export function OpenPayments() {
   if (!first) return null
   const { number, cardMinor, currency, begunAt } = devicePaymentOf(first)
   const answer = () => {
-    // A card payment for an already sold order is settled on that order's page.
+    // A card payment for an order that has already been sold is settled on that order's page.
     if (first.status !== 'paying') navigate(orderPath(first.orderId), withForm('settle'))
     else if (useTender.getState().parts.length > 0)
       notify({ tone: 'warn', what: tenderText.split.isOpen, next: '' })

@@ -20,7 +20,7 @@ import { KeepsTyped } from './keeps-typed'
 
 const text = basketText.price
 
-/** Overrides the price of the selected seat or of all tickets; 0 makes a comp. Cashiers need a supervisor's PIN. */
+/** Overrides the price of the selected seat or of all tickets. A price of 0 creates a comp. Cashiers need a supervisor's PIN. */
 export function PriceForm({ currency }: { currency: string }) {
   useHelpTopic('counter/selling#add-discounts-comps-and-extras')
   const supervisor = useSupervisor('price-changed')

@@ -20,7 +20,7 @@ import { Line } from './line'
 
 const text = seasonsText.sale
 
-/** Warns if the customer has a reservation of a package that is in the basket, such as a renewal. */
+/** Warns if the customer already has a reservation, such as a renewal, for a package that is in the basket. */
 function OpenRenewals({ lines }: { lines: readonly TicketLine[] }) {
   const [, navigate] = useLocation()
   const { username, name = '' } = useTill(state => state.buyer) ?? {}

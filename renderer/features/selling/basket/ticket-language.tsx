@@ -31,7 +31,7 @@ export function TicketLanguage() {
   const isKeyTaken = useIsAnswerKey(keys)
   return (
     <span className="ml-auto flex shrink-0" title={languagesText.ofTickets(name)}>
-      {/* The focus stays where it is, so that Enter still sells. */}
+      {/* Do not take the focus, so that Enter still completes the sale. */}
       <Button
         kind="quiet"
         size="tight"

@@ -8,7 +8,7 @@ import { counterText, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { moneyBackText } from './money-back'
 
-/** Undoing the last sale: asks for confirmation, then shows the money to return. */
+/** The strip for undoing the last sale. It asks for confirmation and then shows the money to return. */
 export function UndoStrip({ undo }: { undo: Undo }) {
   useHelpTopic('counter/selling#undo-a-sale')
   const asking = useAsking(undo.operationId)

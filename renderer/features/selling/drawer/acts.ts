@@ -21,7 +21,7 @@ function username(): string {
   return session.status === 'signed-in' ? session.user.username : ''
 }
 
-/** The paused shift to resume: the one whose tray the user removed, or else their own. */
+/** The paused shift to resume: the shift whose tray the user removed or, failing that, the user's own shift. */
 export function shiftToResume(): Shift | undefined {
   const venue = useDrawers.getState()
   const paused = venue ? pausedShifts(venue) : []

@@ -59,7 +59,7 @@ function LeaveOnChange({ question }: { question: Question }) {
   return null
 }
 
-/** Finding the printed documents takes a while, so the sale is not resubmitted automatically afterwards. */
+/** It takes a while to find the printed documents, so the sale is not resubmitted automatically afterwards. */
 function AskPaper({ tills }: { tills: string[] | undefined }) {
   useEffect(() => {
     if (!tills) leave()

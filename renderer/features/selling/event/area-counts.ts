@@ -17,7 +17,7 @@ function countsOf(area: Pick<InventoryArea, 'states'>): Counts {
   return counts
 }
 
-/** How many slots of all areas are in one of `states`. */
+/** The number of slots, across all areas, that are in one of `states`. */
 export function placesIn(areas: readonly Pick<InventoryArea, 'states'>[], ...states: SlotState[]): number {
   return areas.reduce(
     (sum, area) => states.reduce((more, state) => more + (countsOf(area)[state] ?? 0), sum),
@@ -25,7 +25,7 @@ export function placesIn(areas: readonly Pick<InventoryArea, 'states'>[], ...sta
   )
 }
 
-/** Returns a function that counts the available places sold by any of these ticket types. */
+/** Returns a function that counts the available places covered by any of these ticket types. */
 export function leftCounter(plan: SeatPlan, types: readonly TicketType[]) {
   const zones = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
   const wholeAreas = types.flatMap(({ sells }) => (sells.by === 'area' ? sells.areaId : []))

@@ -12,17 +12,17 @@ import { seatingIn } from '../seating/seat-group'
 import { groupSize, holdSeats } from '../seating/seat-keys'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 
-/** Choosing among more groups than this takes longer than looking at the map. */
+/** With more groups than this, it is quicker to look at the map than to choose from the list. */
 const groupsOffered = 3
 const mostWheelchairs = 8
 
-/** The best groups of a price zone, with the reasons for each; one click holds it. */
+/** Lists the best groups of seats in a price zone, with the reasons for each. Clicking a group holds its seats. */
 export function BestGroups({ chosen, onTaken }: { chosen: TicketOffer; onTaken: () => void }) {
   const inventory = useInventory(state => (state.status === 'shown' ? state.inventory : undefined))
   const own = useDesk(state => state.group)
   const [size, setSize] = useState(() => Math.max(2, groupSize()))
   const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? 0)
-  // If the party already has seats, exclude those and any it was offered earlier.
+  // If the party already has seats, exclude them and any seats that the party was offered earlier.
   const isParty = own?.ticketType === chosen.type.type && own.places.length === size
   const groups = useMemo(() => {
     const zones = chosen.type.sells.by === 'zones' ? chosen.type.sells.zones : []

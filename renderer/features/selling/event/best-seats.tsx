@@ -12,7 +12,7 @@ import type { EventSelection } from '../choice'
 import { keyOf } from '../keys/keys'
 import { BestGroups } from './best-groups'
 
-/** Offers the best groups of the chosen price zone, with the reasons for each; one click holds it. */
+/** Offers the best groups of seats in the chosen price zone, with the reasons for each. Clicking a group holds its seats. */
 export function BestSeats({ choice }: { choice: EventSelection<InventoryFacts> }) {
   const [isOpen, setOpen] = useState(false)
   const canSell = useSelling().is === 'possible'
@@ -34,7 +34,7 @@ export function BestSeats({ choice }: { choice: EventSelection<InventoryFacts> }
         <Popover.Positioner side="bottom" align="end" sideOffset={6} className="z-20">
           <Popover.Popup
             aria-label={counterText.bestSeats}
-            // The next Enter must sell, not reopen this popup.
+            // The next Enter must complete the sale, not reopen this popup.
             finalFocus={false}
             className={classes(floatingLook, 'w-88 overflow-hidden')}
           >

@@ -15,13 +15,13 @@ import { useInventory } from '../../../stores/inventory'
 import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 
-/** The displayed event's places whose reservation has expired. */
+/** The places at the displayed event whose reservations have expired. */
 const useOverdue = create<{ places: readonly OverduePlace[] }>(() => ({ places: [] }))
 
 /** No feed reports that a reservation has expired, so the page polls the terminal at this interval. */
 const askEveryMs = 15_000
 
-/** Keeps `useOverdue` up to date for an event. @returns a function that stops it */
+/** Keeps `useOverdue` up to date for an event. @returns a function that stops the updates */
 function followOverdue(eventId: string): () => void {
   let isOver = false
   const ask = async () => {
@@ -39,8 +39,8 @@ function followOverdue(eventId: string): () => void {
 }
 
 /**
- * Keeps `board` in sync with the inventory, overlaid with the seats that this page holds, has requested or is waiting
- * for. Subscribes to the stores directly, so changes go from the feed to the canvas without React.
+ * Keeps `board` in sync with the inventory, and overlays the seats that this page holds, has requested or is waiting for.
+ * It subscribes to the stores directly, so that changes go from the feed to the canvas without involving React.
  */
 export function useLiveBoard(board: Board, eventId: string, offers: readonly TicketOffer[]): void {
   const zonesOnSale = useMemo(
@@ -97,7 +97,7 @@ function viewOf(eventId: string, zonesOnSale: ReadonlySet<string>): OccupancyVie
 }
 
 /**
- * Places that this terminal holds outside any basket, because a basket is just opening or closing. If drawn as held by
+ * Places that this terminal holds outside any basket while a basket is opening or closing. If they were drawn as held by
  * another till, they would flicker on every click.
  */
 function betweenBaskets(eventId: string, areas: readonly InventoryArea[]): PlaceId[] {

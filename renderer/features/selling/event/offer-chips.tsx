@@ -36,7 +36,7 @@ interface OfferAvailability {
 export interface OfferChipsProps {
   choice: EventSelection<InventoryFacts>
   board: Board
-  /** In the order of their colours. */
+  /** The offers, in the order of their colours. */
   seatOffers: readonly SeatOffer[]
 }
 

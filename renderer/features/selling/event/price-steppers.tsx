@@ -13,7 +13,7 @@ import { priceInWords } from '../prices/price-words'
 const buttonLook =
   'grid size-11 place-items-center text-ink-soft enabled:hover:bg-hover disabled:cursor-not-allowed disabled:text-ink-off -outline-offset-2'
 
-/** The count for each price, with touch-sized plus and minus buttons. A click on the price counts as plus. */
+/** Shows the ticket count for each price, with touch-sized plus and minus buttons. Clicking the price adds a ticket. */
 export function PriceSteppers({
   inventory,
   offer,

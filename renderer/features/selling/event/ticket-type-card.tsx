@@ -13,7 +13,7 @@ import { priceInWords } from '../prices/price-words'
 import { PriceSteppers } from './price-steppers'
 import { usePlacesOf } from './use-places-of'
 
-/** How many prices a collapsed card shows. The chosen card shows all, each with its stepper. */
+/** The number of prices shown on a collapsed card. The selected card shows all its prices, each with a stepper. */
 const pricesShown = 3
 
 export interface TicketTypeCardProps {

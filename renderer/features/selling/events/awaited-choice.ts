@@ -1,4 +1,4 @@
-/** Set when Enter was pressed in the event search before the results arrived: the event is not known yet. */
+/** Set if Enter was pressed in the event search before the results arrived, so the event is not known yet. */
 let waiting: { choice: Promise<boolean>; settle: (isMade: boolean) => void } | undefined
 
 export function awaitChoice(): void {

@@ -16,8 +16,8 @@ export const hasBegun = (
 ): boolean => Date.parse(end) <= nowMs
 
 /**
- * The event to offer instead of one that has begun: the same show's next performance, else the next event. It must be
- * on sale and have places left. `events` are sorted by start.
+ * The event to offer instead of one that has begun: the same show's next performance or, failing that, the next event. It
+ * must be on sale and have places left. `events` must be sorted by start time.
  */
 export function nextInstead<E extends BegunEventCandidate>(
   events: readonly E[],

@@ -1,4 +1,4 @@
-/** The event fields that the rule reads. */
+/** The event fields that `eventInFront` reads. */
 interface FrontEventCandidate {
   start: string
   status: string
@@ -9,8 +9,8 @@ interface FrontEventCandidate {
 const lateComersMs = 30 * 60_000
 
 /**
- * The event to open by default: the first that is on sale, has places left and is upcoming or started less than
- * `lateComersMs` ago. `events` are sorted by start.
+ * The event to open by default. This is the first event that is on sale, has places left, and either has not started or
+ * started less than `lateComersMs` ago. `events` must be sorted by start time.
  */
 export function eventInFront<E extends FrontEventCandidate>(
   events: readonly E[],

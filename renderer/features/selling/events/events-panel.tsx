@@ -54,7 +54,10 @@ const listId = 'counter-events'
 /** How often the list checks for past events to remove. */
 const lookEveryMs = 15 * 60_000
 
-/** Every event that can still be sold, by day; search, chips and arrow keys narrow it down. */
+/**
+ * Lists every event that can still be sold, by day. The user narrows the list down with the search field, the chips and
+ * the arrow keys.
+ */
 export function EventsPanel({
   chosenId,
   onChoose,
@@ -80,7 +83,7 @@ export function EventsPanel({
   const known = useEvents(state => state.known)
   const choose = (eventId: string) => {
     onChoose(eventId)
-    // Drop the focus, so that the next keys sell.
+    // Remove the focus, so that the next key presses go to the sale.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
   const nameOf = (eventId: string) => useEvents.getState().byId.get(eventId)?.name
@@ -137,7 +140,10 @@ export function EventsPanel({
   )
 }
 
-/** Delays Enter until the terminal has answered the search. Until then, the list suggests an outdated event. */
+/**
+ * Delays Enter until the terminal has returned the search results. Until then, the list suggests an event from the
+ * previous search.
+ */
 function useEarlyEnter(
   isSettled: boolean,
   suggestedId: string | undefined,
@@ -165,7 +171,7 @@ function useEarlyEnter(
   }
 }
 
-/** The list's rows. Their order changes only when events are added, removed, rescheduled or long over. */
+/** The list's rows. Their order changes only when an event is added, removed or rescheduled, or has been over for a long time. */
 function useRows(found: readonly string[] | undefined, text: string, onlyWithSeats: boolean): ListRow[] {
   const timeZone = useTimeZone()
   const ids = useEvents(state => state.ids)
@@ -173,7 +179,7 @@ function useRows(found: readonly string[] | undefined, text: string, onlyWithSea
   const now = useNow(lookEveryMs)
   return useMemo(() => {
     const { byId } = useEvents.getState()
-    // If any title matches all the words, exclude events that match only elsewhere.
+    // If any title matches all the words, exclude the events that match only in other fields.
     const byTitle = found?.filter(id => answersTo(text, named(byId.get(id)?.name ?? '')))
     const matching = found && new Set(byTitle?.length ? byTitle : found)
     const shown = ids.flatMap(id => {

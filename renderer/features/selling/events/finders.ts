@@ -10,7 +10,7 @@ import { leftText } from './left-text'
 
 const searchEvents = askedOnce((text, signal) => terminal.events.search({ text, limit: 500 }, { signal }))
 
-/** Finds events by name, or else by description, in which case it shows the matching words. Cancelled ones come last. */
+/** Finds events by name, or else by description. A description match shows the matching words. Cancelled events come last. */
 const events =
   (isNamed: boolean): Finder['find'] =>
   async (text, signal) => {

@@ -1,7 +1,7 @@
 import { eventAvailability } from '../../../sale/rules/availability'
 import { counterText } from '../../../ui/text'
 
-/** How many places of an event can be bought, or why none can. */
+/** The text saying how many places can be bought for an event, or why there are none. */
 export function leftText(
   event: Parameters<typeof eventAvailability>[0] & { isOnlyAccessLeft?: boolean | undefined },
 ): string {

@@ -20,7 +20,7 @@ export interface SearchFieldProps {
   onBlur: () => void
 }
 
-/** The event search field. The arrow keys and Enter control the list below while it has focus. */
+/** The event search field. While it has the focus, the arrow keys and Enter control the list below it. */
 export function SearchField({ text, onText, listId, activeId, ...on }: SearchFieldProps) {
   return (
     <div className="relative m-3 mb-2">
@@ -47,7 +47,7 @@ export function SearchField({ text, onText, listId, activeId, ...on }: SearchFie
         onKeyDown={event => {
           if (event.key === 'Escape') {
             onText('')
-            // Leave the field, so that the next keys sell.
+            // Leave the field, so that the next key presses go to the sale.
             event.currentTarget.blur()
             event.preventDefault()
           } else on.onKeyDown(event)

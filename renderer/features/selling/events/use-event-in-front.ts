@@ -5,8 +5,8 @@ import { useEvents } from '../../../stores/events'
 import { eventInFront } from './event-in-front'
 
 /**
- * Opens an event when the URL has none, so that the price keys work immediately: the event that the counter showed last,
- * or else the next one on sale. A deferred exchange opens its own event.
+ * Opens an event if the URL does not specify one, so that the price keys work immediately. It picks the event that the
+ * counter showed last, or else the next event on sale. A deferred exchange opens its own event.
  */
 export function useEventInFront(eventId: string | undefined, onOpen: (eventId: string) => void): void {
   const known = useEvents(state => state.known)
@@ -33,7 +33,7 @@ export function useEventInFront(eventId: string | undefined, onOpen: (eventId: s
   )
 }
 
-/** An exchange opens other performances. The next customer must not get a ticket for one of those. */
+/** An exchange can open other performances, and the next customer must not be sold a ticket for one of them by mistake. */
 let beforeExchange: string | undefined
 useExchange.subscribe((now, was) => {
   if (now.exchange && !was.exchange) beforeExchange ??= before()
@@ -43,7 +43,7 @@ useExchange.subscribe((now, was) => {
 let shownLast: string | undefined
 const before = () => ifKnown(shownLast)
 
-/** Makes the next cashier start with the next event on sale. */
+/** Forgets the last event shown, so that the next cashier starts with the next event on sale. */
 export function forgetEventInFront(): void {
   shownLast = undefined
 }

@@ -10,7 +10,10 @@ export interface ListCursor {
 
 const pageOfRows = 10
 
-/** Arrow keys move between events, skipping headings; Enter chooses. The cursor starts at the suggested or else chosen event. */
+/**
+ * The arrow keys move between events, skipping headings, and Enter chooses an event. The cursor starts at the suggested
+ * event or, if there is none, at the chosen event.
+ */
 export function useListCursor(
   rows: readonly ListRow[],
   from: { chosenId: string | undefined; suggestedId: string | undefined },

@@ -6,7 +6,7 @@ import { useHelpTopic } from '../../../ui/help-topic'
 import { exchangeText } from '../../../ui/text'
 import { leaveExchange } from '.'
 
-/** The banner during an exchange: its tickets, its progress, and a button to leave. */
+/** The banner shown during an exchange, with the tickets, the progress and a button for leaving the exchange. */
 export function ExchangeStrip() {
   useHelpTopic(
     useExchange(({ exchange }) =>

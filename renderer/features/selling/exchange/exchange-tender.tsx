@@ -16,7 +16,7 @@ import { showPanel, useTender } from '../tender/tender-store'
 import { leaveExchange } from '.'
 import { GivesBack } from './gives-back'
 
-/** The tender's extra states during an exchange: nothing to pay, a refund due, or a card pending or declined. */
+/** The payment panel's extra states during an exchange: nothing to pay, refund due, card pending or card declined. */
 export function ExchangeTender({ bill }: { bill: Bill }) {
   const exchange = useExchange(state => state.exchange)
   if (!exchange?.order) return null
@@ -149,12 +149,12 @@ function Declined({
   )
 }
 
-/** The card was charged but the exchange was refused. Keeps the charge on the screen until it is resolved. */
+/** Shown if the card was charged but the exchange was refused. The charge stays on screen until it is resolved. */
 function Charged({ settlement, currency }: { settlement: ExchangeSettlement; currency: string }) {
   const { card, keys } = exchangeText
   const again = () => void exchanging.charged()
   useOwnKeys({ Enter: again }, true)
-  // An integrated card terminal is refunded from the strip, so the cashier must not also refund it manually.
+  // With an integrated card terminal, the refund is made from the strip, so the cashier must not also make it manually.
   const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
   return (
     <CardFrame

@@ -16,11 +16,11 @@ import { wayBackOf } from './words'
 
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
-/** The tender for an exchange in which the customer pays nothing or gets a refund. */
+/** The payment panel for an exchange in which the customer pays nothing or gets a refund. */
 export function GivesBack({ exchange, bill }: { exchange: ExchangeInProgress; bill: Bill }) {
   const isFree = useTill(state => state.sale.step === 'open')
   const isHolding = useTill(state => state.underWay > 0)
-  // A notice's offer takes priority for Enter.
+  // If a notice offers an action, Enter accepts that offer first.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const asksForCode = useTender(({ panel }) => panel === 'gift')
   const canSell = useSelling().is === 'possible'

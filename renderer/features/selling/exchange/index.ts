@@ -20,7 +20,7 @@ export const exchangeNow = (): ExchangeInProgress | undefined => exchangeInForce
 /** `exchangeNow` as a hook. */
 export const useExchangeNow = (): ExchangeInProgress | undefined => useExchange(exchangeInForce)
 
-/** Asks once before exchanging for fewer tickets: a slip of the finger would lose a customer's seat. */
+/** Asks for confirmation once before exchanging for fewer tickets, because a slip could cost a customer their seat. */
 function isMeant(again: () => void): boolean {
   const { exchange, ticketCount } = currentBill()
   const { length } = exchange?.given ?? []
@@ -99,7 +99,10 @@ export function stillWantedNow(): string[] {
   return exchange ? stillWanted(exchange.given, taken) : []
 }
 
-/** The price type for the next clicked seat, so that a child's seat stays a child's. Undefined outside an exchange. */
+/**
+ * The price type for the next seat that is clicked, so that a child ticket is exchanged for a child ticket. Undefined
+ * outside an exchange.
+ */
 export function wantedNext(): string | undefined {
   const { asked } = useTill.getState()
   const coming = asked.filter(({ doing, answered }) => doing === 'hold' && !answered)

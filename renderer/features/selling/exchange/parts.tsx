@@ -2,8 +2,8 @@ import { useExchange } from '../../../sale/page-till'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
 
 /*
- * The exchange components. Most customers need no exchange, so they load after the counter, but long before a cashier
- * can return from an order's page with tickets to exchange.
+ * Loads the exchange components. Most customers need no exchange, so the components load after the counter. They are
+ * ready long before a cashier can come back from an order's page with tickets to exchange.
  */
 
 const load = () => import('./screens')

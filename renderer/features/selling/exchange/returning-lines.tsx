@@ -60,7 +60,7 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
   )
 }
 
-/** The placeholder until new tickets are chosen. */
+/** The placeholder shown until new tickets are chosen. */
 export function NoneTakenYet({ bill }: { bill: Bill }) {
   const hasSeats = useSeatPlan().count > 0
   const { given = [] } = bill.exchange ?? {}

@@ -3,7 +3,7 @@ import { navigate } from 'wouter/use-hash-location'
 import { useExchange } from '../../../sale/page-till'
 import { orderPath } from '../../../ui/paths'
 
-/** Returns to a reservation's page once its new places are chosen: the cashier's next keys are for that order. */
+/** Returns to a reservation's page once its new places are chosen, because the next key presses are meant for that order. */
 export function useBackToReservation(): void {
   useEffect(
     () =>

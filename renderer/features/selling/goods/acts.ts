@@ -33,15 +33,18 @@ export function donate(piece: GoodsItem, correct = () => toggleTool('donation'))
   )
 }
 
-/** The change from the typed cash, if the customer can donate it. Donating it makes the total exactly equal to that cash. */
+/**
+ * The change from the typed cash amount, if the customer can donate it. After the donation, the total equals the cash
+ * amount exactly.
+ */
 export function changeToKeep(typed: string, { totalMinor, currency = '', exchange }: Bill): number {
   const isPossible = !exchange && useTerminal.getState().welcome?.goods?.takesDonations
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0
 }
 
 /**
- * Donates the change from the typed cash, or the whole amount if the basket is empty. A new cash amount replaces any
- * change donated earlier. If there is no change, asks for an amount.
+ * Donates the change from the typed cash amount, or the whole amount if the basket is empty. If change was donated
+ * earlier, the new donation replaces it. If there is no change, asks for an amount.
  */
 export function keepChange(): void {
   const { typed } = useDesk.getState()

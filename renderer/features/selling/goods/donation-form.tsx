@@ -10,7 +10,7 @@ const text = basketText.goods
 /** Adds a donation of any amount to the basket. */
 export function DonationForm({ currency }: { currency: string }) {
   const [isWrong, setWrong] = useState(false)
-  // Digits that leave no change could be either the cash or the donation, so let the cashier decide.
+  // If the typed amount leaves no change, it could be either the cash or the donation, so let the cashier decide.
   const [dropped] = useState(() => useDesk.getState().typed)
   useEffect(clearDigits, [])
   return (

@@ -20,7 +20,10 @@ import { addGoods } from './acts'
 
 const text = basketText.goods
 
-/** Adds a gift card to the basket, with its amount and, if pre-printed, its code. Otherwise the till generates a code. */
+/**
+ * Adds a gift card to the basket. The cashier enters the amount and any pre-printed code. If there is no code, the till
+ * generates one.
+ */
 export function GiftSaleForm({ currency }: { currency: string }) {
   const [amount, setAmount] = useState('')
   const [typedCode, setCode] = useState('')

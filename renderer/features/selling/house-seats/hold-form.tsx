@@ -29,7 +29,10 @@ interface HoldFormProps {
   onHold(terms: BlockTerms, isInRun: boolean): unknown
 }
 
-/** Typing the hold type's letter and Enter is enough. Shift+Enter holds the seats for the whole run. */
+/**
+ * To hold the seats, the user only has to type the hold type's letter and press Enter. Shift+Enter holds them for the
+ * whole run.
+ */
 export function HoldForm({
   ref,
   rules,

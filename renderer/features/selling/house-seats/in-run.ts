@@ -9,7 +9,7 @@ const text = laterText.houseSeatsText
 const seatsNamed = 12
 
 /**
- * Reports the result of a step for the rest of the run, or why it stopped.
+ * Reports the result of applying a step to the rest of the run, or why the step stopped.
  * @param count the number of places affected in the current performance
  */
 export async function toldOfRun(

@@ -8,7 +8,7 @@ import { settled } from '../../../testing/scripted-selling'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedInventory, awaitedSale } from './awaited'
 
-/** Simulates a cashier whose keys wait for `awaited`. `done` lists the keys that ran, in order. */
+/** Simulates a cashier whose key presses wait for `awaited`. `done` lists the keys that were handled, in order. */
 function hand(awaited: () => Promise<boolean> | undefined, longestMs?: number) {
   const done: string[] = []
   const onForgotten = vi.fn()

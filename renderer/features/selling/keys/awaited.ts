@@ -2,7 +2,7 @@ import type { TillStore } from '../../../sale/till-store'
 import { useEvents } from '../../../stores/events'
 import { useInventory } from '../../../stores/inventory'
 
-/* Results that the next keys may have to wait for. Each promise resolves to whether the waiting keys still apply. */
+/* Results that later key presses may have to wait for. Each promise resolves to true if the queued keys still apply. */
 
 /** Waits for the outcome of the payment in progress. Keys pressed in the meantime are for the next customer. */
 export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Promise<boolean> | undefined {
@@ -10,7 +10,7 @@ export function awaitedSale(till: Pick<TillStore, 'getState' | 'subscribe'>): Pr
   const isOnItsWay = () => ['paying', 'settling'].includes(till.getState().sale.step)
   if (!isOnItsWay()) return undefined
   return until(() => !isOnItsWay(), till).then(() => {
-    // By now the till has also been reset for the next customer: that happens in the same tick.
+    // By now the till has also been reset for the next customer, because that happens in the same tick.
     const { sale, lastSale } = till.getState()
     return sale.step === 'open' && lastSale !== before
   })
@@ -42,7 +42,7 @@ interface Changing {
   subscribe(onChange: () => void): () => void
 }
 
-/** Resolves as soon as `isSo` returns true. Its result must depend only on `stores`. */
+/** Resolves as soon as `isSo` returns true. The result of `isSo` must depend only on `stores`. */
 export function until(isSo: () => boolean, ...stores: readonly Changing[]): Promise<void> {
   return new Promise(resolve => {
     const look = () => {

@@ -108,7 +108,7 @@ const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
 export function carryOut(command: KeyCommand): void {
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()
-  // Any other key clears the stray Enter warning, since the next Enter is then unrelated.
+  // Any other key clears the warning about a stray Enter, because the next Enter has nothing to do with it.
   const wasSlip = useNotice.getState().notice?.what === counterText.strayEnter.what
   if (wasSlip && command.does !== 'confirm' && command.does !== 'back') notify(undefined)
   if (!unmet) acts[command.does](command)
@@ -168,7 +168,7 @@ export function situationNow(): KeyContext {
   }
 }
 
-/** Corrects the last sale's cash at the counter. For a sale without cash, opens its order's page. */
+/** Opens the cash correction for the last sale at the counter. If the sale had no cash, opens the order's page instead. */
 function correctLastSale(): void {
   const { lastSale } = useTill.getState()
   if (lastSale?.cash) correctCash(lastSale.orderId)

@@ -5,8 +5,9 @@ import { counterText, formatMoney, named } from '../../../ui/text'
 import type { CountWarning } from './typed-count'
 
 /**
- * The notice for questionable digits before a price key: explains why they are not a valid count, or asks whether they
- * are one. Enter adds one ticket and treats the digits as cash, so that a habitual key press cannot hold half the house.
+ * The notice shown when doubtful digits are typed before a price key. It either explains why they are not a valid ticket
+ * count or asks whether they are meant as one. Enter adds one ticket and treats the digits as cash, so that pressing it
+ * out of habit cannot hold half the house.
  */
 export function countNotice(
   meant: CountWarning,

@@ -16,8 +16,8 @@ import type { KeyCommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
 
 /*
- * Keeps the cashier's input in order without losing any. A key or click that depends on a response from the cluster waits
- * for it, as does all later input, including text typed into a field.
+ * Keeps the cashier's input in order, without losing any of it. A key press or click that depends on a response from the
+ * cluster waits for that response. All later input also waits, including text typed into a field.
  */
 
 const typeAhead = createTypeAhead({
@@ -32,21 +32,21 @@ const typeAhead = createTypeAhead({
   },
 })
 
-/** Runs a click's action once the basket reflects all earlier keys. */
+/** Runs a click's action once the basket reflects all earlier key presses. */
 export function inTurn(carryOut: () => void): void {
   if (!typeAhead.keep({ awaited: awaitedAll, carryOut })) carryOut()
 }
 
-/** Runs a click that adds or removes a ticket. If an Enter is waiting, the click is for the next customer. */
+/** Handles a click that adds or removes a ticket. If an Enter is still queued, the click applies to the next customer. */
 export function behindKeys(carryOut: () => void): void {
   if (!typeAhead.keep({ awaited: awaitedBefore, carryOut })) carryOut()
 }
 
-/** Passes all keys of the page through the type-ahead queue, until the returned function is called. */
+/** Passes all the page's key presses through the type-ahead queue until the returned function is called. */
 export function keepKeysInTurn(): () => void {
   const stopHearing = hearKeys('type-ahead', event => {
     if (isModifier(event)) return false
-    // Never queue auto-repeats: a held key is one press, meant for the screen as it was then.
+    // Never queue auto-repeats. A held key counts as one press, meant for the screen as it was when the key went down.
     if (event.repeat) return typeAhead.isKeeping()
     if (isAnswerAgain(event)) return true
     carriesOut(event)
@@ -65,7 +65,7 @@ export function keepKeysInTurn(): () => void {
   })
   const onPointerDown = ({ target }: PointerEvent) => {
     clicksBetween()
-    // Drop queued keys on a click into a text field: they were meant for another field.
+    // Drop the queued keys when the user clicks in a text field, because they were meant for another field.
     if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
   }
   window.addEventListener('pointerdown', onPointerDown, { capture: true })
@@ -76,7 +76,7 @@ export function keepKeysInTurn(): () => void {
   }
 }
 
-/** Commands that need not wait for pending holds, so that quick keys are batched and digits appear at once. */
+/** Commands that do not wait for pending holds, so that rapid key presses are batched and digits appear immediately. */
 const needNoBasket = new Set<KeyCommandName>([
   ...(['price', 'takeAway', 'type', 'erase', 'best', 'accessible'] as const),
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
@@ -88,12 +88,12 @@ const walked = '[role="listbox"][aria-multiselectable]'
 function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
   const focused = document.activeElement
   const place = focusPlace(focused)
-  // Keys after Enter no longer belong to the search or the form, even if it still has the focus.
+  // Keys pressed after Enter are no longer meant for the search field or the form, even if it still has the focus.
   const isInForm = focused !== null && isInPart(focused)
   const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)
   if (answer && place !== 'apart') return answer
   const command = commandOf(event, place)
-  // Enter submits a form, so it waits. Other keys without a command only type into a field or move through a list.
+  // Enter has to wait because it submits a form. Other keys that have no command just type text or move through a list.
   const isOwn = !command && (event.key !== 'Enter' || focused?.matches(walked))
   if (place === 'apart' || isOwn || (command && rowOf(command.does).group === 'everywhere')) return undefined
   return command && needNoBasket.has(command.does) ? awaitedBefore() : awaitedAll()
@@ -122,7 +122,7 @@ function awaitedExchange(): Promise<boolean> | undefined {
   )
 }
 
-/** Waits for the holds of earlier keys, so that the next command includes those tickets. */
+/** Waits for the holds that earlier key presses requested, so that the next command includes those tickets. */
 function awaitedBasket(): Promise<boolean> | undefined {
   if (!areSeatsUnderWay()) return undefined
   const { notice: before } = useNotice.getState()

@@ -7,7 +7,7 @@ import type { Need } from './needs'
 export type KeyGroup = 'sell' | 'places' | 'basket' | 'tender' | 'drawer' | 'everywhere'
 
 export interface KeyRow {
-  /** The command's name; `commands.ts` has its action. Commands in the group `everywhere` work on all screens. */
+  /** The command's name. Its action is in `commands.ts`. Commands in the `everywhere` group work on all screens. */
   does: string
   group: KeyGroup
   /** Any of these runs the command: `F9`, `Ctrl+Enter`, `Shift+F1`, `Alt+B`, `?`. Symbols are named as typed. */
@@ -15,13 +15,13 @@ export interface KeyRow {
   /** The key caps to display instead of `keys`. */
   shows?: readonly string[]
   says: string
-  /** Where the key still works: `page` only, on a `control` too, or even in a `text` field. */
+  /** Where the focus can be for the key to work: only on the `page`, also on a `control`, or even in a `text` field. */
   reach: Exclude<FocusPlace, 'apart'>
   /** Whether holding the key down repeats the command. */
   repeats?: boolean
   /** The command's preconditions. If one is unmet, pressing the key shows the reason. */
   needs: readonly Need[]
-  /** Whether the palette offers the command. Only for commands that need no further input. */
+  /** Whether the command palette offers the command. Set this only for commands that need no further input. */
   inPalette?: boolean
 }
 
@@ -44,7 +44,7 @@ const row = <Does extends keyof typeof counterText.commands>(
 
 const prices = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8'] as const
 const [, ...laterPrices] = prices
-/** Right-hand keys for a notice's secondary offers. Enter accepts the main offer. */
+/** The keys for a notice's secondary offers, on the right of the keyboard. Enter accepts the main offer. */
 export const otherOfferKeys = ['Alt+J', 'Alt+K', 'Alt+L'] as const
 export const digits = ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9'] as const
 const inPalette = true

@@ -31,7 +31,7 @@ const needs = {
   noTraining: () => !trainingId,
 } satisfies Record<string, (now: KeyContext) => boolean>
 
-/** Preconditions that need no message, because the line below the seating plan or a banner already explains them. */
+/** Preconditions that need no message, because a banner or the line below the seating plan already explains them. */
 const evident = {
   open: now => now.sale === 'open',
   selling: now => now.canSell && now.sale === 'open',

@@ -1,6 +1,6 @@
 import type { CurrentSale } from '../../../sale/payment/sale'
 
-/** The state that decides which commands are available. */
+/** The state that determines which commands are available. */
 export interface KeyContext {
   /** The cluster is accepting sales. */
   canSell: boolean
@@ -16,7 +16,7 @@ export interface KeyContext {
   hasBasket: boolean
   /** A part of a split payment has been entered. */
   hasParts: boolean
-  /** The notice has secondary offers besides the one on Enter. */
+  /** The notice has secondary offers in addition to the one that Enter accepts. */
   hasOffers: boolean
   /** The notice is asking whether the typed digits were a ticket count. */
   isCountAsked: boolean
@@ -30,7 +30,7 @@ export interface KeyContext {
   /** A reservation's tickets are being exchanged for those in the basket. */
   isChangingReservation?: boolean
   isExchanging: boolean
-  /** A seat in the basket is chosen for a change of price type. */
+  /** A seat in the basket is selected so that its price type can be changed. */
   lineIsChosen: boolean
   /** The venue has more price types than there are function keys. */
   hasMorePrices: boolean

@@ -2,8 +2,8 @@ import { likelyTenders, typedMinor } from '#shared/base/money'
 import { mostAtOnce } from '../../../sale/rules/picks'
 
 /**
- * The meaning of digits typed before a price key: a ticket count, or the cash received. `ask`: they could be either, or
- * the count is too large to hold without confirmation.
+ * What the digits typed before a price key mean: a ticket count or the cash received. `ask` is used if they could be
+ * either, or if the count is too large to hold without confirmation.
  */
 export type TypedCount = { means: 'count'; count: number } | { means: 'cash' } | CountWarning
 
@@ -13,7 +13,7 @@ export type CountWarning = { means: 'ask'; count: number } | { means: 'none' } |
 /** When there is an amount to pay, counts above this need confirmation. */
 export const mostUnasked = 10
 
-/** `basket`: the total on the screen, for which the customer may already have handed over cash. */
+/** @param basket the total on screen, for which the customer may already have handed over cash */
 export function typedCount(
   typed: string,
   basket: { totalMinor: number; currency: string | undefined },
@@ -30,7 +30,7 @@ export function typedCount(
     : { means: 'count', count }
 }
 
-/** Whether `typed` is the exact total, or a note that customers usually hand over for it. */
+/** Whether `typed` is the exact total, or a banknote that customers commonly use to pay that total. */
 function looksLikeCash(typed: string, { totalMinor, currency }: Parameters<typeof typedCount>[1]): boolean {
   if (currency === undefined || totalMinor <= 0) return false
   const tenderedMinor = typedMinor(typed, currency)

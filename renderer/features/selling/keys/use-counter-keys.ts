@@ -9,7 +9,7 @@ import { commandOf } from './keys'
 /** The commands that enter tickets or cash. */
 const choosing = new Set<KeyCommandName>(['price', 'takeAway', 'type'])
 
-/** Handles the counter's keyboard shortcuts while it is displayed. */
+/** Handles the keyboard shortcuts while the counter is on screen. */
 export function useCounterKeys(): void {
   // Listen before the first paint: a practised cashier presses keys at once.
   useLayoutEffect(() => {
@@ -20,8 +20,8 @@ export function useCounterKeys(): void {
       const command = commandOf(event, focusPlace(focused))
       if (!command) return
       event.preventDefault()
-      // The cashier is selling again, so drop the focus. Otherwise the next Enter would press the last used button, and
-      // digits would go into an unrelated field. An open form keeps its focus.
+      // The cashier is selling again, so remove the focus. Otherwise the next Enter would press the most recently used
+      // button, and digits would go into an unrelated field. An open form keeps the focus.
       const isSelling = choosing.has(command.does) || event.altKey
       if (isSelling && focused instanceof HTMLElement && !isInPart(focused)) focused.blur()
       carryOut(command)

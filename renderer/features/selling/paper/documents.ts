@@ -15,14 +15,17 @@ export type LastDocumentKind = Exclude<DocumentKind, 'refund' | 'sheets'>
 /** Whether a document is being generated. The tickets for a large group can take seconds. */
 export const useMaking = create<{ making: boolean }>(() => ({ making: false }))
 
-/** A sale's tickets or, while it is unpaid, the invoice or reservation receipt. Merchandise-only sales have just a receipt. */
+/**
+ * The document for a sale: its tickets or, while it is unpaid, the invoice or reservation receipt. A merchandise-only
+ * sale has just a receipt.
+ */
 export const documentOf = ({
   as,
   hasOnlyReceipt,
 }: Pick<LastSale, 'as' | 'hasOnlyReceipt'>): LastDocumentKind =>
   as === 'invoice' ? 'invoice' : as === 'reserved' || hasOnlyReceipt ? 'receipt' : 'tickets'
 
-/** Creates and shows a document of an order. Reports failures in the notice line. */
+/** Creates and shows one of an order's documents. Failures are reported in the notice line. */
 export const openDocument = (orderId: string, what: LastDocumentKind): Promise<void> =>
   open(() => terminal.paper.pdf({ orderId, what }))
 
@@ -51,7 +54,7 @@ export function openLastDocument(wanted?: 'receipt'): void {
   if (last) void openDocument(last.orderId, wanted ?? documentOf(last))
 }
 
-/** The order whose documents this page offers: the last exchange, else the last sale. */
+/** The order whose documents this page offers: that of the last exchange or, if there is none, the last sale. */
 export function lastPapers(): Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt'> | undefined {
   const { done } = useExchange.getState()
   return done ? papersOf(done) : useTill.getState().lastSale

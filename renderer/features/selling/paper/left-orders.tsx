@@ -39,7 +39,7 @@ export function LeftOrderStrips() {
   useEffect(followLeftOrders, [])
   const { orders } = useLeftOrders()
   const [, navigate] = useLocation()
-  // The key prints this till's own pending documents first.
+  // The print key gives priority to this till's own pending documents.
   const hasKey = usePaper(() => unprinted() === undefined)
   if (orders.length === 0) return null
   return (

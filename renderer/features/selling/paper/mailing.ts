@@ -9,10 +9,10 @@ import { isCallFailure } from '../../../transport/failures'
 import { keysWaitForForm } from '../../../ui/use-form-action'
 import { lastPapers } from './documents'
 
-/** The order that this page has emailed, or is requesting an email address for. */
+/** The order that this page has emailed, or for which it is asking for an email address. */
 export const useMailing = create<{ orderId?: string; isAsking?: boolean; isQueued?: boolean }>(() => ({}))
 
-// The next customer's first ticket closes the prompt.
+// Close the prompt when the next customer's first ticket is added.
 useTill.subscribe(() => {
   if (useMailing.getState().isAsking && currentBill().itemCount > 0) useMailing.setState({ isAsking: false })
 })

@@ -18,8 +18,9 @@ type PrintableSale = Pick<LastSale, 'orderId' | 'as' | 'hasOnlyReceipt' | 'isFor
 const Trouble = loadedBeside('Trouble', () => import('./trouble'))
 
 /**
- * The last sale's print status and a button for its document, or an earlier print job that needs attention.
- * @param isBrief the next customer's tickets need the room, so a short window shows a problem in two lines
+ * Shows the last sale's print status and a button for its document, or else an earlier print job that needs attention.
+ * @param isBrief whether the space is needed for the next customer's tickets. If so, a short window shows a problem in
+ * two lines.
  */
 export function PaperLine({ sale, isBrief = false }: { sale: PrintableSale | undefined; isBrief?: boolean }) {
   const paper = usePaper()

@@ -12,7 +12,7 @@ export function unprinted(): PrintJobStatus | undefined {
   return paper.known ? paper.jobs.find(mayPrint) : undefined
 }
 
-/** Retries the jobs that did not print, oldest first, in the order of the waiting customers. */
+/** Retries the jobs that did not print, oldest first, so that waiting customers are served in order. */
 export async function printAgain(): Promise<void> {
   const paper = usePaper.getState()
   const job = unprinted()

@@ -9,7 +9,7 @@ import { nextPerformance } from '../events/next-performance'
 import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 
-/** Before the first ticket, warns that the performance has begun and offers the next. */
+/** Until the first ticket is added, warns that the performance has begun and offers the next performance. */
 export function BegunLine({
   inventory: { event, ticketTypes },
   now,

@@ -9,7 +9,7 @@ import { counterText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
 
-/** Summarizes the basket. For seats that the price keys chose, hover or focus shows the reasons. */
+/** Summarizes the basket. If the price keys chose the seats, hovering over or focusing the summary shows why. */
 export function GroupWords({ bill }: { bill: Bill }) {
   const group = useDesk(state => state.group)
   const lines = bill.groups.flatMap(({ lines }) => lines)

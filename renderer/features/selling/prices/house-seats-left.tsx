@@ -6,7 +6,7 @@ import { useUser } from '../../../stores/session'
 import { tonightPath } from '../../../ui/paths'
 import { counterText } from '../../../ui/text'
 
-/** Shows the house seats that this user may sell on a sold-out night. Renders `children` if there are none. */
+/** Shows the house seats that this user is allowed to sell on a sold-out night. Renders `children` if there are none. */
 export function HouseSeatsLeft({ children }: { children?: ReactNode }) {
   const eventId = useInventory(now => (now.status === 'shown' ? now.eventId : ''))
   const role = useUser()?.role

@@ -94,7 +94,7 @@ function WhatIsMissing({ unmet }: { unmet: UnmetPrice }) {
   )
 }
 
-/** Shows digits typed before the first ticket as a count. */
+/** Shows the digits that were typed before the first ticket as a ticket count. */
 function HowMany({ typed }: { typed: string }) {
   return (
     <>
@@ -104,7 +104,7 @@ function HowMany({ typed }: { typed: string }) {
   )
 }
 
-/** Text with an amount is never truncated: its neighbours shrink instead. */
+/** Text that contains an amount is never truncated. The elements next to it shrink instead. */
 function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; hasSum?: boolean }) {
   return (
     <>
@@ -179,7 +179,7 @@ function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
   )
 }
 
-/** The key hints while a seat in the basket is chosen. */
+/** The keyboard hints shown while a seat in the basket is selected. */
 function WhatLineBecomes({ line }: { line: PlaceId }) {
   const seat = useCurrentBasket()?.lines.find(candidate => isSamePlace(candidate, line))
   const { keys } = counterText

@@ -16,7 +16,7 @@ import { priceInWords } from './price-words'
 export const toggleMorePrices = () =>
   useDesk.setState(({ isMorePrices }) => ({ isMorePrices: !isMorePrices }))
 
-/** The key that selects the price type at this index. During a search, digits are part of the name. */
+/** The key that selects the price type at this index. During a search, digits are treated as part of the search text. */
 function keyCap(index: number, isSearching: boolean): string | undefined {
   if (index < priceKeyCount) return `F${index + 1}`
   const digit = index - priceKeyCount + 1

@@ -4,7 +4,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isNumbered } from '../../../sale/rules/bill'
 import { sameKind } from '../../../sale/rules/picks'
 
-/** How many tickets `count` presses of a price key add. If a party is incomplete, the first press fills it. */
+/** The number of tickets added by pressing a price key `count` times. If a party is incomplete, the first press completes it. */
 export function ticketsToAdd(
   { eventId, ticketType }: Pick<TicketLine, 'eventId' | 'ticketType'>,
   { priceType, party = 1 }: Price,
@@ -16,8 +16,8 @@ export function ticketsToAdd(
 }
 
 /**
- * The basket's seats that change price together with `seat`. A party changes as a whole. When a seat gets a party price,
- * the party is filled with the seats after it, then those before it.
+ * The seats in the basket whose price changes together with that of `seat`. A party always changes as a whole. When a
+ * seat is given a party price, the party is made up from the following seats first, and then from the preceding seats.
  */
 export function retypedWith(
   held: readonly TicketLine[],

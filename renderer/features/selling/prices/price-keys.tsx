@@ -16,7 +16,7 @@ import { keyOf } from '../keys/keys'
 import { MorePrices, toggleMorePrices } from './more-prices'
 import { priceInWords, termsInWords } from './price-words'
 
-/** F1 to F8 with their prices. Keys in use show their ticket count. */
+/** The keys F1 to F8 with their prices. A key also shows a count if the basket has tickets at its price. */
 export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
   const choice = useChoice(inventory)
   const counts = useCounts(choice)
@@ -50,7 +50,7 @@ export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
               isMarked
                 ? 'border-accent-fill outline outline-accent-fill -outline-offset-2'
                 : 'border-line-strong',
-              // As on the keyboard: a gap after F4.
+              // Leave a gap after F4, as on a keyboard.
               index === 4 && 'ml-1.5',
             )}
           >
@@ -95,7 +95,7 @@ export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
   )
 }
 
-/** The typed digits, to show as a count on the price keys. With tickets in the basket they are shown as cash. */
+/** The typed digits, to be shown as a count on the price keys. Once the basket has tickets, the digits are shown as cash. */
 function useTypedCount(): string | undefined {
   const typed = useDesk(state => state.typed)
   const { itemCount } = useBill()
@@ -149,7 +149,7 @@ function useCounts({ inventory, chosen }: EventSelection<InventoryFacts>): Reado
   )
 }
 
-/** Seats requested by key but not yet held, as tickets. */
+/** Returns tickets for the seats that the price keys have requested but that are not held yet. */
 function typedTickets(gathering: Gathering | undefined) {
   return (gathering?.priceTypes ?? []).map(priceType => {
     const { eventId = '', ticketType = '' } = gathering ?? {}

@@ -5,7 +5,7 @@ import { loadedLater } from '../../../ui/loaded-later'
 import { named } from '../../../ui/text'
 import { PriceName, priceLook } from './price-name'
 
-/** Loads with the first seats. Until then, the price's name is the placeholder. */
+/** The menu is loaded when the first seats are added. Until then, the price's name is shown as a placeholder. */
 const PriceMenu = loadedLater(
   'PriceMenu',
   () => import('./price-menu'),

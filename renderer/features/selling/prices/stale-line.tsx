@@ -4,10 +4,10 @@ import { clockTime } from '../../../ui/dates'
 import { counterText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 
-/** Below this, the age is shown in seconds. */
+/** An age below this limit is shown in seconds. */
 const secondsUntilMs = 120_000
 
-/** Shows the age of the data on the screen. `since`: an instant, or epoch milliseconds. */
+/** Shows the age of the data on screen. `since` is an instant or a time in epoch milliseconds. */
 export function StaleLine({ since }: { since: string | number }) {
   const now = useNow(1_000)
   const timeZone = useTimeZone()

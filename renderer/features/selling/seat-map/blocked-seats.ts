@@ -21,7 +21,7 @@ import type { ShownSeats } from './current-map'
 /**
  * Explains why the chosen seats are blocked. Enter then adds them to the basket, if their hold types allow it. A manager
  * can also release them.
- * @param takeRest adds the available seats that were chosen with them
+ * @param takeRest adds the available seats that were chosen along with the blocked seats
  */
 export function askAboutBlocked(
   eventId: string,
@@ -46,7 +46,7 @@ export function askAboutBlocked(
     notify({ ...notice, next: isLocked ? text.kept : text.managersOnly, stopsEnter: true })
     return
   }
-  // Enter must answer the question instead of choosing the seat again, and a double press must not answer it.
+  // Enter must answer the question instead of choosing the seat again, but an accidental double press must not.
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   answersQuestion()
   const placeOf = (index: number) => ({
@@ -77,7 +77,7 @@ export function askAboutBlocked(
 
 /** Moves blocked places straight into the basket, so that no other till can take them in between. */
 export function sellBlocked(...wanted: SeatChoice[]): void {
-  // The next price key adds a seat beside these.
+  // The next price key adds a seat next to these seats.
   useDesk.setState({ ticketType: wanted.at(-1)?.ticketType })
   void places.holdBlocked(wanted, ids =>
     terminal.blocks.unblockIntoBasket({ operationId: newId(), ...ids, wanted }),

@@ -33,7 +33,7 @@ export function seatsInFrame(grid: GridIndex, camera: Camera, { left, top, width
   return seatsInBox(grid, from, to)
 }
 
-/** All seats between two seats: along their row if they share one, else in the rectangle that they span. */
+/** All the seats between two seats: along the row if both are in the same row, otherwise in the rectangle that they span. */
 export function seatsBetween(plan: SeatPlan, grid: GridIndex, from: number, to: number): number[] {
   if (plan.row[from] === plan.row[to]) {
     const first = Math.min(from, to)
@@ -62,7 +62,7 @@ function seatsInBox(grid: GridIndex, a: MapPoint, b: MapPoint, more = 0): number
   return seats
 }
 
-/** Lists seats by row, as runs: `row F, 9–11, 14; row G, 2`. Names at most `mostRows` rows. */
+/** Lists seats by row, as ranges: `row F, 9–11, 14; row G, 2`. Lists at most `mostRows` rows. */
 export function seatsInWords(plan: SeatPlan, seats: readonly number[], mostRows = 3): string {
   const rows = new Map<number, number[]>()
   for (const index of seats) {

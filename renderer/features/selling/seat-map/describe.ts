@@ -15,7 +15,7 @@ export interface SeatFacts {
   /** The names of the price zones, if the event has a plan. */
   zones?: readonly Zone[] | undefined
   currency: string
-  /** This till. */
+  /** This till's id. */
   terminalId: string | undefined
   /** Describes when a block ends. */
   untilOf?(why: BlockWhy): string

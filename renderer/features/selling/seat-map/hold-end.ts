@@ -4,7 +4,7 @@ import { timeZoneNow } from '../../../stores/terminal'
 import { dayAndTime } from '../../../ui/dates'
 import { mapText } from '../../../ui/text'
 
-/** `until today 19:00`, for a block of a performance that begins at `start`. */
+/** Describes when a block ends, such as `until today 19:00`. `start` is the performance's start time. */
 export function endInWords(rules: HoldRules, why: BlockWhy, start: string): string {
   const { atMs, whenSoldOut, goesByItself } = endOf(rules, why, start)
   const text = mapText.blocked

@@ -6,7 +6,7 @@ import type { SeatPlan } from '../../../seat-plan/plan'
 /** Where the legend and zoom buttons go: in the lower corners if those are empty, else in a strip below. */
 export type LegendPlace = 'corners' | 'strip'
 
-/** Their sizes in the corners, in CSS pixels. */
+/** The sizes of the legend and the zoom buttons when they are in the corners, in CSS pixels. */
 const legend = { width: 136, height: 184 }
 const zoom = { width: 54, height: 126 }
 const stripHeight = { mouse: 36, touch: 52 }
@@ -32,7 +32,7 @@ export function layOutWithLegend(
       points.some(([, y]) => y >= from.y)
     return !hasSeats && ![...plan.standing, ...plan.fixtures].some(reachesIn)
   }
-  // The left corner has room for one kind of seat. Any others go above the zoom buttons.
+  // The left corner has room for the legend entry of one kind of seat. Any other entries go above the zoom buttons.
   const right = markedKindsIn(plan).length > 1 ? legend : zoom
   return !forTouch && isFree(0, legend) && isFree(size.width - right.width, right)
     ? { camera, legend: 'corners' }

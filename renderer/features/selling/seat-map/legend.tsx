@@ -22,7 +22,7 @@ const text = counterText.legendEntries
 const list = 'pointer-events-none absolute z-1 grid justify-items-start text-ink-soft text-meta'
 const places: Record<LegendPlace, string> = {
   corners: 'bottom-2 left-2 rounded-control bg-ground/85',
-  // Opened from the strip.
+  // The style used when the legend is opened from the strip.
   strip: 'bottom-full left-2 mb-1 rounded-control border border-line-strong bg-surface p-1 shadow-floating',
 }
 
@@ -55,7 +55,7 @@ interface MapLegendProps {
   hasUnknown: boolean
 }
 
-/** Explains the map's marks; a click on an entry highlights its seats. The zones have their own row above the map. */
+/** Explains the symbols on the map. Clicking an entry highlights its seats. The zones have their own row above the map. */
 export const Legend = memo(function Legend({
   place,
   hasUnknown,
@@ -147,7 +147,7 @@ export const Legend = memo(function Legend({
   )
 })
 
-/** The strip below a plan that has no empty corner. It contains a button that opens the legend, and `children`. */
+/** The strip shown below a plan that has no empty corner. It contains `children` and a button that opens the legend. */
 export function LegendStrip({ children, ...legend }: MapLegendProps & { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   return (
@@ -167,7 +167,7 @@ export function LegendStrip({ children, ...legend }: MapLegendProps & { children
   )
 }
 
-/** The letters of the holds that the map shows. The corner has room for four in a line. */
+/** The letters for the holds shown on the map. The corner has room for four letters per line. */
 function HoldLetters({ board }: { board: Board }) {
   const rules = () => {
     const blocks = board.views.flatMap(view => Object.values(view?.blocks ?? {}))
@@ -206,7 +206,7 @@ function Entry({ entry, after, children }: { entry: LegendEntry; after?: ReactNo
   )
 }
 
-/** The button that clears the highlight, while there is one. */
+/** The button that clears the highlight. It is shown only while seats are highlighted. */
 export function ShowAll() {
   const isFiltered = useMapFilter(state => state.filter !== undefined)
   if (!isFiltered) return null

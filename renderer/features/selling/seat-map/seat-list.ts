@@ -9,7 +9,10 @@ const fillers = /(?<!\p{L})(?:rows?|reihen?|seats?|platz|plätze|sitze?|and|und)
 const sectionLast = /^(.*\d)[\s,]+(\p{L}\D*)$/u
 /** `12F`, as on a boarding pass. */
 const seatFirst = /^(\d{1,4})\s*(\p{L}{1,2})$/u
-/** `F 12`, `f12-14`, or `13` for a seat in the row named earlier. A numeric row must come first, with a space before the seat. */
+/**
+ * Matches `F 12`, `f12-14`, or just `13` for a seat in the previously named row. A row number must come first and be
+ * separated from the seat by a space.
+ */
 const piece = /(?:(\p{L}{1,3})\s*|^(\d{1,3})\s+)?(\d{1,4})(?!\d)(?:\s*[-–]\s*(\d{1,4})(?!\d))?\s*/guy
 
 /** `G7-G14` or `G 7 to 14`. */
@@ -31,7 +34,7 @@ function rangesOf(typed: string): SeatRange[] {
   return ranges
 }
 
-/** The seats in the range, for each row that has the range's label and contains both ends. */
+/** For each row that has the range's row label and contains both its ends, returns the seats in the range. */
 function seatsIn(plan: SeatPlan, rows: SeatPlan['rows'], range: SeatRange): number[][] {
   return rows
     .filter(row => row.label.toUpperCase() === range.row)
@@ -55,16 +58,16 @@ function seatsOfBox(plan: SeatPlan, text: string): number[][] | undefined {
 }
 
 /**
- * Parses text such as `F 12-14`, `L 1,2` or `row L seat 3`, and returns the seats for each section that contains them
- * all. Any other words must match the section or its tier.
+ * Parses text such as `F 12-14`, `L 1,2` or `row L seat 3`. Returns one list of seats for each section that contains all
+ * the seats. Any other words must match the section or its tier.
  */
 export const typedSeats = (plan: SeatPlan, text: string): number[][] =>
   seatsOfBox(plan, text) ?? inSections(plan, text, seatsOfRows)
 
-/** Parses text such as `row J`, `right J` or `rows Q-R`, and returns the rows' seats for each section that contains them. */
+/** Parses text such as `row J`, `right J` or `rows Q-R`. Returns one list of seats for each section that has those rows. */
 export const typedRows = (plan: SeatPlan, text: string): number[][] => inSections(plan, text, wholeRows)
 
-/** Returns the whole row in text such as `R 1-99`, ignoring the seat numbers, for each section that has that row. */
+/** Parses text such as `R 1-99`, ignoring the seat numbers. Returns the whole row for each section that has that row. */
 export const rowOfTyped = (plan: SeatPlan, text: string): number[][] =>
   inSections(plan, text, (_, rest, rows) => wholeRows(plan, rangesOf(rest)[0]?.row ?? '', rows))
 

@@ -56,16 +56,16 @@ export interface SeatMapProps {
 const hitReach = 0.62
 /** The hit radius of a long press, in pitches. It is larger because the finger hides its target. */
 const restReach = 1.5
-/** How far outside a section a click still hits it, in pixels. */
+/** How far outside a section a click can land and still count as a hit, in pixels. */
 const sectionReach = 24
 /** The seat states that respond to a click. */
 const canToggle = new Set<SeatAppearance | undefined>([look.free, look.ours, look.overdue, look.blocked])
 const nothing: ReadonlySet<number> = new Set()
 
 /**
- * Renders the seating plan as a canvas, plus a listbox for keyboards and screen readers whose options are the seats in
- * the cursor's row. The arrow keys move across the whole plan; Enter and Space select a seat. Shift selects a range from
- * the previous seat, or a rectangle.
+ * Renders the seating plan on a canvas. For keyboards and screen readers it adds a listbox, whose options are the seats
+ * in the cursor's row. The arrow keys move across the whole plan, and Enter or Space selects a seat. Shift selects a
+ * range from the previous seat, or a rectangle.
  */
 export function SeatMap(props: SeatMapProps) {
   const { plan, grid, board, zoneColours, describe, onToggle, onTake, hasUnknown } = props
@@ -79,7 +79,8 @@ export function SeatMap(props: SeatMapProps) {
   const [framed, setFramed] = useState<{ frame: Frame; chosen: ChosenSeats }>()
   const isWalking = useDesk(state => state.isWalking)
   const row = rowOf(plan, cursor)
-  // Re-render only for the hovered seat and the cursor's seat. Other seats change only the canvas.
+  // Re-render only when the hovered seat or the seat at the cursor changes. Changes to other seats affect only the
+  // canvas.
   useBoard(board, () => (hovered === undefined ? undefined : standingOf(board, hovered)))
   useBoard(board, () => (isWalking ? standingOf(board, cursor) : undefined))
   const acts = useMemo(
@@ -89,7 +90,7 @@ export function SeatMap(props: SeatMapProps) {
   useEffect(() => acts && offerMap({ ...acts, board, describe }), [acts, board, describe])
   useEffect(() => clearFilter, [])
   useEffect(() => {
-    // Hide the tooltip on a key press, since the pointer is only resting there.
+    // Hide the tooltip on a key press, because the pointer just happens to be resting on the seat.
     const onKeyDown = () => setHovered(undefined)
     window.addEventListener('keydown', onKeyDown, { capture: true })
     return () => window.removeEventListener('keydown', onKeyDown, { capture: true })

@@ -37,7 +37,7 @@ export function takeSeats(eventId: string, plan: SeatPlan, { free, notFree }: Ch
     tell(plan, 0, refused)
     return
   }
-  // The next price key adds a seat beside these.
+  // The next price key adds a seat next to these seats.
   useDesk.setState({ ticketType: wanted.at(-1)?.ticketType })
   void places.holdFree(wanted, taken => {
     const lost = taken.flatMap(place => seatAt(plan, place) ?? [])
@@ -46,7 +46,7 @@ export function takeSeats(eventId: string, plan: SeatPlan, { free, notFree }: Ch
   })
 }
 
-/** Reports the seats that were unavailable. Full success needs no notice, since the map shows it. */
+/** Reports the seats that were unavailable. If all the seats were held, no notice is needed because the map shows them. */
 function tell(plan: SeatPlan, count: number, notFree: readonly number[]) {
   if (notFree.length === 0) return
   notify(notHeld({ what: mapText.held(count), next: mapText.notFree(seatsInWords(plan, notFree)) }))

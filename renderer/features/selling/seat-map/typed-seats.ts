@@ -17,7 +17,7 @@ import { takeSeats } from './take-seats'
 export interface NamedSeats {
   name: string
   area: string
-  /** A description of the named seats that are neither available nor house seats. */
+  /** Describes those of the named seats that are unavailable, not counting house seats. */
   taken: string | undefined
   hasBlocked: boolean
   /** Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats. */
@@ -26,7 +26,7 @@ export interface NamedSeats {
   holdForHouse: (() => void) | undefined
 }
 
-/** The displayed event's seats that match the text. Sections where all of them are available come first. */
+/** The displayed event's seats that match the text. Sections in which all the matching seats are available come first. */
 export function seatsNamed(text: string): NamedSeats[] {
   const [shown, map] = [useInventory.getState(), currentSeats()]
   if (shown.status !== 'shown' || !map) return []

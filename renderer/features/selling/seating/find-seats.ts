@@ -1,2 +1,2 @@
-/** The seat search is a tenth of the counter's code. It loads after the first paint, before any key needs it. */
+/** The seat search makes up a tenth of the counter's code, so it is loaded after the first paint but before any key needs it. */
 export const finder = () => import('./finder')

@@ -9,10 +9,11 @@ export interface SeatRelease {
 }
 
 /**
- * Chooses the seat to release so that the rest stay together: an end seat of the smallest piece, preferably with that
- * price type. Otherwise an end seat is still released, and its ticket moves to an inner seat.
- * @param pieces the contiguous runs of `lines`, largest first
- * @returns undefined if no ticket has that price type
+ * Chooses which seat to release so that the remaining seats stay together. This is an end seat of the smallest piece,
+ * preferably one with the given price type. If the end seat has another price type, it is still released, and its ticket
+ * moves to an inner seat.
+ * @param pieces the runs of adjacent seats in `lines`, largest first
+ * @returns undefined if no ticket has the given price type
  */
 export function givenBack(
   pieces: readonly SeatGroupPart[],
@@ -35,7 +36,7 @@ export function givenBack(
   const end = ends.find(line => line.priceType === priceType)
   if (end) return { drop: end }
   const [drop] = ends
-  // A different ticket type may lack that price, so release the ticket's own seat.
+  // A different ticket type may not offer the same price type, so release the ticket's own seat.
   if (!drop || drop.ticketType !== last.ticketType) return { drop: last }
   return { drop, becomes: { line: last, priceType: drop.priceType } }
 }

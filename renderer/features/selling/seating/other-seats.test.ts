@@ -18,7 +18,7 @@ const party = (slots: number[], passed: number[][] = []): PartySeating => {
 const slotsOf = (found: ReturnType<typeof nextSeats>) => found?.places.map(({ slot }) => slot)
 
 it('cycles through the pairs, skips those already turned down, and wraps around after the last', () => {
-  // Three pairs separated by sold seats; the party has the first.
+  // Three pairs of seats, separated by sold seats. The party has the first pair.
   const inventory = inventoryOf([8], 'hhs..s..')
   const seen = new Set<string>()
   let now = party([0, 1])

@@ -4,7 +4,7 @@ import type { PlaceId } from '../../../sale/rules/places'
 import { seatedParts } from '../../../sale/rules/seat-parts'
 import type { PlannedInventory } from '../../../stores/inventory'
 
-/** A party's current seats, and the seats it was offered before. */
+/** A party's current seats, and the seats that it was offered before. */
 export interface PartySeating {
   places: readonly PlaceId[]
   /** How many of the places are wheelchair places. */
@@ -20,8 +20,8 @@ export interface OtherSeats {
 }
 
 /**
- * The next best seats that the party has not had yet; after the last, wraps around to the best. Skips seats that would
- * split the party more than the best seats do.
+ * The best seats that the party has not been offered yet. After the last option, it starts again with the best. Skips
+ * seats that would split the party more than the best seats do.
  * @returns undefined if there are no other seats
  */
 export function nextSeats(
@@ -39,7 +39,7 @@ export function nextSeats(
   return isOther ? { places: [...first], passed: [] } : undefined
 }
 
-/** The party's most recent earlier seats that are all still available, if any. */
+/** The most recent set of seats that the party turned down and that is still fully available, if any. */
 export function seatsBefore(inventory: PlannedInventory, { passed }: PartySeating): OtherSeats | undefined {
   const parts = seatedParts(inventory, [])
   const at = passed.findLastIndex(places =>

@@ -44,13 +44,13 @@ export function groupLines(group: SeatGroup | undefined): TicketLine[] {
   return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
 }
 
-/** The basket's tickets, plus those of the reservation being added to. */
+/** The basket's tickets, plus the reservation's tickets if the cashier is adding to a reservation. */
 function partyLines(): TicketLine[] {
   const { order, places } = exchangeNow() ?? {}
   return [...(places?.length === 0 ? (order?.lines ?? []) : []), ...(currentBasket()?.lines ?? [])]
 }
 
-/** The basket's manually chosen seats of this event and ticket type. Further seats are placed beside them. */
+/** The manually chosen seats in the basket for this event and ticket type. Further seats are placed next to them. */
 export function chosenByHand({
   eventId,
   ticketType,
@@ -65,7 +65,7 @@ export function chosenByHand({
   )
 }
 
-/** Finds seats to add to the manually chosen ones, and counts how many are directly beside them. */
+/** Finds seats to add to the manually chosen seats, and counts how many of the new seats are directly next to them. */
 export async function seatsBeside(
   { inventory, offers }: EventSelection,
   { eventId, ticketType, priceTypes }: Gathering,

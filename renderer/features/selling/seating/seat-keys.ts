@@ -23,13 +23,13 @@ import { warnOfNoOther, warnOfSeats } from './seat-warnings'
 import { sharedOut } from './shared-out'
 
 /*
- * Handles the price keys for seated events. The first press is sent immediately; presses made before its response are
- * batched into one hold. Each hold swaps the customer's seats for the best adjacent seats, so the customer is never
- * without seats.
+ * Handles the price keys for seated events. The first press is sent immediately. Presses made before the response arrives
+ * are batched into one hold request. Each request swaps the customer's seats for the best adjacent seats, so the customer
+ * is never without seats.
  */
 
 let queue = Promise.resolve()
-/** The group that the keys chose last, even if its event is no longer on the screen. */
+/** The group most recently chosen with the price keys, even if its event is no longer on screen. */
 let lastGroup: SeatGroup | undefined
 
 /** The number of seats in the group, whether requested or already held. */
@@ -42,8 +42,8 @@ export function groupSize(): number {
 let shownEventId: string | undefined
 
 /**
- * Called when an event is shown. Holds any seats still batched for the previous event, and clears all other choices.
- * Returning to the same sale from another screen keeps its zone and group.
+ * Called when an event is shown. Holds any seats that are still batched for the previous event, and clears all other
+ * choices. If the user returns to the same sale from another screen, its zone and group are kept.
  */
 export function enterEvent(eventId: string): void {
   const isSameSale = eventId === shownEventId && isTillInUse(useTill.getState()) && !exchangeNow()
@@ -52,7 +52,7 @@ export function enterEvent(eventId: string): void {
   if (!isSameSale) clearChoice()
 }
 
-/** Requests `count` more seats at a price, together with the seats that the keys chose before. */
+/** Requests `count` more seats at a price, together with the seats already chosen with the price keys. */
 export function addSeats(
   { inventory, chosen }: EventSelection,
   priceType: string,
@@ -77,7 +77,7 @@ export function addSeats(
   queue = queue.then(holdNow)
 }
 
-/** Removes one seat, or one party, at that price, keeping the others together. */
+/** Removes one seat or one party with the given price type, keeping the other seats together. */
 export function takeSeatAway({ inventory }: EventSelection, priceType: string): void {
   const { gathering } = useDesk.getState()
   if (gathering?.priceTypes.includes(priceType)) {
@@ -204,7 +204,7 @@ function answered(gathering: Gathering) {
 }
 
 async function hold(gathering: Gathering, asked: EventSelection | undefined) {
-  // A key pressed during the previous hold came too early to pick up that hold's warning.
+  // A key pressed during the previous hold request could not pick up that request's warning, so read it now.
   const lacking = gathering.lacking ?? useNotice.getState().notice?.lacking
   await clicksShown()
   const { eventId } = gathering

@@ -16,13 +16,16 @@ import { groupLines } from './seat-group'
 export interface SeatingResult {
   /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
-  /** The manually chosen seats. Of the `count` seats added, `beside` are adjacent to them. */
+  /** `byHand` lists the manually chosen seats. `beside` is how many of the `count` added seats are next to them. */
   byHand?: readonly TicketLine[]
   beside?: number
   count?: number
 }
 
-/** Warns the cashier of seating problems that the customer would only notice in the hall. A refusal has priority. */
+/**
+ * Warns the cashier about seating problems that the customer would only notice in the hall. A refusal takes priority over
+ * the warning.
+ */
 export async function warnOfSeats(
   choice: EventSelection,
   { lacking = 0, byHand, beside = 0, count = 0 }: SeatingResult,

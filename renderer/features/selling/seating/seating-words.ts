@@ -4,7 +4,7 @@ import type { SeatingExplanation } from '#shared/selling/why-best'
 import { numbersInWords } from '../../../sale/rules/bill'
 import { counterText, named } from '../../../ui/text'
 
-/** A seat's door, its kind unless it is an ordinary seat, its area and its ticket name. */
+/** Describes a seat by its door, its kind (unless it is an ordinary seat), its area and its ticket name. */
 export function whereInWords({ seatKind, areaName, door, ticketName }: TicketLine): string {
   const kind = seatKind && counterText.seatKind[seatKind]
   // A zone often has the same name as its section.
@@ -26,7 +26,7 @@ export function groupInWords({ pieces, patches }: SeatingExplanation): string {
 /** The `D` in `Row D, seat 9`. */
 export const rowOfLine = ({ placeLabel }: TicketLine) => seatOf(placeLabel)?.row ?? placeLabel
 
-/** `D–H`, or `D, E` for two. */
+/** Formats rows as `D–H`, or as `D, E` if there are only two. */
 export function rowsInWords(rows: readonly string[]): string {
   const labels = [...new Set(rows)].sort((a, b) => a.localeCompare(b, undefined, { numeric: true }))
   return labels.length > 2 ? `${labels[0]}–${labels.at(-1)}` : labels.join(', ')
@@ -37,7 +37,7 @@ export function pieceInWords({ row, labels }: SeatingExplanation['pieces'][numbe
   return counterText.pieceOf(row, numbersInWords(labels))
 }
 
-/** The reasons a group's seats were chosen, most important first. */
+/** The reasons why a group's seats were chosen, most important first. */
 export function reasonsInWords({ reasons, pieces }: SeatingExplanation): string[] {
   const [first] = pieces
   const isAlone = pieces.length === 1 && first?.labels.length === 1

@@ -1,4 +1,4 @@
-/** A party of this size or more is a class or a tour, whose adults should be spread out. */
+/** A party of at least this size is assumed to be a school class or a tour group, so its adults should be spread out. */
 const partyFrom = 10
 
 /** Spreads each price type of a large party evenly along the rows, so that three teachers sit among forty children. */

@@ -10,7 +10,7 @@ import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
 
-/** Shows a notice if a price needs more tickets. A new till may first ask for its last document numbers. */
+/** Shows a notice if a price requires more tickets. On a new till, it may first ask for the last document numbers used. */
 function canTender(): boolean {
   return (
     sellingNow().is === 'possible' &&
@@ -21,7 +21,10 @@ function canTender(): boolean {
   )
 }
 
-/** Once parts have been entered, the sale must be paid as a split. Returns to the split form and shows a notice. */
+/**
+ * Once any part of a split payment has been entered, the sale must be paid as a split. In that case, this returns to the
+ * split form and shows a notice.
+ */
 export function goesOnWithParts(): boolean {
   const hasParts = useTender.getState().parts.length > 0
   if (hasParts) closeTool()
@@ -57,7 +60,10 @@ export function payByCard(): void {
   void payments.take({ way: 'card', tenders: [tender] })
 }
 
-/** Opens a payment method's form. Pressing its key again does not close it, since the next Enter would then sell for cash. */
+/**
+ * Opens a payment method's form. Pressing the same key again does not close the form, because the next Enter would then
+ * complete a cash sale.
+ */
 export function openPanel(panel: Panel): void {
   if (useTender.getState().panel !== panel && (!canTender() || splitsTypedCash(panel))) return
   clearDigits()
@@ -65,12 +71,12 @@ export function openPanel(panel: Panel): void {
   showPanel(panel)
 }
 
-/** Sells with the parts of a split payment. */
+/** Completes the sale with a split payment. */
 export function payParts(parts: readonly SplitPayment[]): void {
   if (!canTender()) return
   const tenders = counterTendersOf(parts)
   if (exchangeNow()) {
-    // The parts are not on any order until the exchange completes, so keep them here as entered.
+    // The parts are not recorded on an order until the exchange completes, so keep them here as they were entered.
     useTender.setState({ panel: 'split', parts })
     // The split form handles Enter, so it also confirms the warning about too few tickets.
     settleExchange({ payments: tenders }, useNotice.getState().notice?.remedy?.does === 'settle-exchange')

@@ -1,7 +1,7 @@
 import type { ReactNode, RefObject } from 'react'
 import { classes } from '../../../ui/classes'
 
-/** The frame around a card payment's messages. It replaces the tender. */
+/** The frame around a card payment's messages. It replaces the payment panel. */
 export function CardFrame(props: {
   root?: RefObject<HTMLElement | null>
   tone?: 'warn'

@@ -44,7 +44,10 @@ export function CardPanel({ sale }: { sale: CurrentSale & { step: 'device' | 'se
 
 const cardMoney = ({ cardMinor, currency }: DevicePayment) => formatMoney(cardMinor, currency)
 
-/** The progress of a payment with several cards: the charged cards, the current card in state `is`, then the rest. */
+/**
+ * Shows the progress of a payment with several cards: first the cards already charged, then the current card (whose
+ * status is `is`), then the remaining cards.
+ */
 function CardsOfSale({ payment, is }: { payment: DevicePayment; is: DeviceStatus }) {
   const { cards, currency } = payment
   if (cards.length < 2) return null

@@ -13,7 +13,7 @@ import { payCash } from '../acts'
 import { inTurn } from '../keys/in-turn'
 import type { TypedTender } from './cash'
 
-/** A shorter wait shows no busy indicator. */
+/** The busy indicator appears only after this delay. */
 const unnoticedMs = 200
 
 export interface CashButtonProps {
@@ -22,13 +22,13 @@ export interface CashButtonProps {
   tender: TypedTender
 }
 
-/** Sells for the typed cash or the exact total. When selling is impossible, shows the reason instead. */
+/** Completes a cash sale with the typed amount or the exact total. If selling is impossible, shows the reason instead. */
 export function CashButton({ bill, currency, tender }: CashButtonProps) {
   const sale = useTill(state => state.sale)
   const isHolding = useTill(state => state.underWay > 0)
   const selling = useSelling()
   const timeZone = useTimeZone()
-  // A notice's offer, an open form and the undo prompt all take priority for Enter.
+  // Enter goes first to a notice's offer, an open form or the undo prompt.
   const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
   const isTaken = useIsEnterTaken()
   const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)

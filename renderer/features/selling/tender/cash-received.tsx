@@ -5,7 +5,7 @@ import { confirm } from '../acts'
 import { useDesk } from '../desk'
 import type { TypedTender } from './cash'
 
-/** The field for the cash received. It gets digits typed anywhere at the counter, and can be tapped. */
+/** The field for the cash received. Digits typed anywhere at the counter go into it, and it can also be tapped. */
 export function CashReceived({
   currency,
   disabled,
@@ -30,7 +30,7 @@ export function CashReceived({
         data-digits-only
         autoComplete="off"
         disabled={disabled}
-        // Digits before the first ticket are a count, which the price keys show.
+        // Digits typed before the first ticket are a ticket count, so they are shown on the price keys instead.
         value={disabled ? '' : typed}
         placeholder={disabled ? '' : counterText.exact}
         onChange={event => {

@@ -25,7 +25,7 @@ interface DeclinedCard {
   cardMinor: number
   /** The cash handed over in addition to the card payment. */
   cashMinor: number
-  /** The change left from that cash after paying the cash part. */
+  /** The change left over from `cashMinor` after the cash part has been paid. */
   changeMinor: number
   currency: string
 }

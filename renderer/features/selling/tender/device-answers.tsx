@@ -21,9 +21,9 @@ interface DevicePrompt {
   amount: string
   /** The order's number. */
   number: string
-  /** The explanation shown to the cashier for a real device. */
+  /** The explanation that the cashier sees when a real card device is in use. */
   why?: string
-  /** The charge has not started yet, so an integrated card terminal is asked to charge while this is shown. */
+  /** The charge has not started yet. An integrated card terminal is told to start it when this prompt is shown. */
   chargesItself?: boolean
   onWord(word: DeviceResult): void
   /** Additional content for this payment. */

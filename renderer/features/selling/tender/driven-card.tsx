@@ -19,7 +19,7 @@ interface AtDrivenProps {
   children?: ReactNode
 }
 
-/** The integrated card terminal's progress with a card. The cashier can only abort. */
+/** Shows the progress of a payment on the integrated card terminal. The cashier's only option is to abort it. */
 export function AtDriven({ card, amount, chargesItself = false, onWord, children }: AtDrivenProps) {
   const status = useCardDesk(({ running }) =>
     running?.taskId === card.paymentId ? running.status : 'working',

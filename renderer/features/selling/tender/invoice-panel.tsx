@@ -26,7 +26,7 @@ import { Problem, TenderPanel } from './panel'
 
 const text = tenderText.invoice
 
-/** The form for selling on invoice. The places are kept, but no money is booked until the invoice is paid. */
+/** The form for selling on invoice. The places are kept, but no money is recorded until the invoice is paid. */
 export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boolean }) {
   useHelpTopic('counter/selling#reserve-tickets-or-issue-an-invoice')
   const { bill, currency, isShown } = props
@@ -50,7 +50,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
   useEffect(() => first.current?.focus(), [])
 
   const problems = invoiceProblems(form)
-  /** Fields only mark a problem. One message below them explains it, so that the form keeps its height. */
+  /** Invalid fields are only highlighted. A single message below them explains the problem, so the form keeps its height. */
   const isMarked = (field: keyof InvoiceForm) =>
     problems[field] !== undefined && (isTried || problems[field] !== 'missing')
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -119,7 +119,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
   )
 }
 
-/** Describes the first field that is too long, else all missing fields together. */
+/** Describes the first field that is too long or, if there is none, lists all the missing fields. */
 function sentenceOf(problems: ReturnType<typeof invoiceProblems>, isTried: boolean): string | undefined {
   const fields = Object.keys(problems) as (keyof InvoiceForm)[]
   for (const field of fields) {

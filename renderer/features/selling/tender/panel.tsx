@@ -5,9 +5,9 @@ import { type OwnKeys, useOwnKeys } from '../../../ui/use-own-keys'
 import { showPanel } from './tender-store'
 
 /**
- * The form for one payment method. It replaces the tender; Esc goes back to the banknotes. It handles Enter wherever the
- * focus is, since Enter would otherwise sell for cash. It ignores keys while hidden (when selling is stopped or a lost
- * response is being checked).
+ * The form for one payment method. It replaces the banknote buttons, and Esc goes back to them. The form handles Enter
+ * wherever the focus is, because Enter would otherwise complete a cash sale. While selling is stopped or a lost response
+ * is being checked, the form is hidden and ignores keys.
  */
 export function TenderPanel(props: {
   title: string
@@ -37,7 +37,7 @@ export function TenderPanel(props: {
           kind="quiet"
           size="touch-tight"
           keys={counterText.keys.escape}
-          // Touch-sized, but takes only a text line's height: it overlaps the space around it.
+          // The button is touch-sized, but overlaps the space around it so that it takes up only one line of text.
           className="-mt-2.5 -mr-1.5 -mb-1.5"
           onClick={back.does}
         >

@@ -80,7 +80,7 @@ export function GiftCode(props: {
   )
 }
 
-/** Asks for a transfer's optional reference, as shown on the bank statement. */
+/** Asks for a bank transfer's optional reference, as it appears on the bank statement. */
 export function TransferReference({ onGiven }: { onGiven(reference: string): void }) {
   const [reference, setReference] = useState('')
   const add = (event: FormEvent) => {

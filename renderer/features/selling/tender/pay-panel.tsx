@@ -23,8 +23,8 @@ import { WayButton } from './ways'
 const forms = ['split', 'gift', 'transfer'] as const
 
 /**
- * Card payments run at the counter, so block them if Enter there would confirm another customer's card, or if that
- * customer's split payment would be lost.
+ * Card payments are taken at the counter. Block them if pressing Enter at the counter would confirm another customer's
+ * card payment, or if that customer's split payment would be lost.
  */
 function whyNoCard(): string | undefined {
   if (useTill.getState().sale.step === 'device') return tenderText.card.otherOpen

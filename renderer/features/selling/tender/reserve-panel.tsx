@@ -48,7 +48,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   const at = instantAt(until, timeZone)
   const isPast = at === undefined || at <= Date.now()
   const isLate = at !== undefined && starts.some(start => Date.parse(start) < at)
-  // Do not copy a buyer's name onto the order, because erasing their data could not remove it from the journal.
+  // Do not copy the buyer's name onto the order, because it would remain in the journal after their data was erased.
   const isNameMissing = name.trim() === '' && !buyer
   const nameProblem = isNameMissing
     ? isTried

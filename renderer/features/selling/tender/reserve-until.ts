@@ -8,9 +8,9 @@ const minuteMs = 60_000
 const shortestMs = 15 * minuteMs
 
 /**
- * The quick choices for when a reservation expires. These are 60, 30 and 10 minutes before the first event (or else its
- * start), if the customer can arrive by then, and a few hours after `now` (epoch milliseconds), if that is before the
- * event.
+ * The quick choices for when a reservation expires:
+ * - 60, 30 and 10 minutes before the first event (or else its start time), if the customer can arrive by then;
+ * - a few hours after `now` (epoch milliseconds), if that is before the event.
  * @param starts the start times of the events in the basket
  */
 export function untilChoices(starts: readonly string[], now: number): UntilChoice[] {

@@ -16,10 +16,13 @@ import type { TenderStore } from './tender-store'
 const text = tenderText.split
 const icons = { cash: Banknote, card: CreditCard, gift: Gift, transfer: Landmark }
 
-/** Adds cash, cards and gift cards until nothing is due. A single gift card is also handled as a split with one part. */
+/**
+ * Lets the cashier add cash, cards and gift cards until nothing is due. A payment with a single gift card is treated as a
+ * split with one part.
+ */
 export function SplitPanel(props: {
   useTender: TenderStore
-  /** The label of the final button. Defaults to the label for selling. */
+  /** The label of the final button. Defaults to the label for completing a sale. */
   confirm?: string
   takesTransfer?: boolean
   totalMinor: number
@@ -27,7 +30,7 @@ export function SplitPanel(props: {
   isShown: boolean
   isBusy: boolean
   cards?: 'one' | 'any'
-  /** Change from cash that was taken alongside a declined card. */
+  /** The change from cash that was handed over along with a card that was then declined. */
   spareMinor?: number
   onPay(parts: readonly SplitPayment[]): void
 }) {

@@ -36,8 +36,9 @@ export function dueMinor(parts: readonly SplitPayment[], totalMinor: number): nu
 }
 
 /**
- * Refits the parts to a total that has changed since they were entered. No part pays more than the remainder, and any
- * change is applied first. A part that is no longer needed is left intact, so that the cashier sees it and returns it.
+ * Adjusts the parts to a total that has changed since they were entered. No part pays more than the remaining amount, and
+ * any cash change is used up first. A part that is no longer needed is left as it is, so that the cashier sees it and
+ * returns the money.
  */
 export function fitted(parts: readonly SplitPayment[], totalMinor: number, currency = ''): SplitPayment[] {
   let leftMinor = totalMinor
@@ -62,7 +63,7 @@ export function withCashHanded(
   return parts.map(part => (part === last ? { ...part, tenderedMinor } : part))
 }
 
-/** Adds cash that replaces a declined card. The change that the cashier still holds counts as handed over for it. */
+/** Adds a cash part to replace a declined card. Any change that the cashier is still holding counts towards this part. */
 export function withCashInstead(
   parts: readonly SplitPayment[],
   cash: SplitPayment & { method: 'cash' },
@@ -78,8 +79,8 @@ export function withCashInstead(
 }
 
 /**
- * The parts and their change, given that the cashier still holds `spareMinor` in change. If that covers the last cash
- * part and no larger note was typed for it, no further cash is needed.
+ * The parts and the change due when the cashier is still holding `spareMinor` in change. No further cash is needed if
+ * `spareMinor` covers the last cash part, unless a larger note was typed for that part.
  */
 export function withSpare(parts: readonly SplitPayment[], spareMinor: number, currency = '') {
   const last = parts.findLast(part => part.method === 'cash')
@@ -155,7 +156,7 @@ export function withPart(
   return { parts: [...parts, { method: 'gift', amountMinor: paysMinor, code, balanceMinor }] }
 }
 
-/** Converts `parts` to the terminal's format. Of several cash parts, the last one carries the change. */
+/** Converts `parts` to the terminal's format. If there are several cash parts, the change is assigned to the last one. */
 export function tendersOf(parts: readonly SplitPayment[]) {
   return parts.map(part => {
     if (part.method === 'gift')

@@ -8,7 +8,10 @@ import { formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
 import { cashOf, part, type SplitPayment } from './split'
 
-/** The tender's content: the banknotes, or another payment method's form. `declined` follows an exchange's declined card. */
+/**
+ * What the payment panel shows: the banknotes or another payment method's form. `declined` is shown after a card is
+ * declined during an exchange.
+ */
 export type Panel = 'notes' | 'split' | 'gift' | 'transfer' | 'reserve' | 'invoice' | 'declined'
 
 export interface TenderState {
@@ -19,7 +22,7 @@ export interface TenderState {
 
 const atRest: TenderState = { panel: 'notes', parts: [] }
 
-/** The parts that were entered for a payment before the page was reloaded or left. */
+/** The parts that were entered for a payment before the user reloaded or left the page. */
 export const partsKept = (about: string): SplitPayment[] =>
   recalled(sessionStorage, storageName(about), z.array(part)) ?? []
 const storageName = (about: string) => `ticketcd.parts.${about}`
@@ -34,7 +37,8 @@ export function createTender(about: string, parts = partsKept(about)) {
       store.setState(now => ({ panel: panel === 'notes' && now.parts.length > 0 ? 'split' : panel })),
     end: () => store.setState(atRest),
     /**
-     * If the typed cash is less than the total, makes it one part of a split and pays the rest by the chosen method.
+     * If the typed cash amount is less than the total, starts a split payment with the cash as one part and the chosen
+     * method for the rest.
      * @returns whether a split was started
      */
     splitTypedCash(leftMinor: number, currency: string | undefined, rest: Panel | 'card'): boolean {
@@ -84,7 +88,7 @@ function tellUnpaid(parts: readonly SplitPayment[], orderId: string | undefined)
   notify(notice ? { ...notice, next: ended } : { tone: 'warn', what: ended, next: '' })
 }
 
-// Reset the tender when the customer is finished. Keep it after a refusal, for a retry.
+// Reset the payment panel when the customer is finished. After a refusal, keep it so that the cashier can retry.
 useTill.subscribe((now, before) => {
   const isOver =
     (now.sale.step === 'device' && before.sale.step !== 'device') ||
@@ -102,7 +106,7 @@ useExchange.subscribe((now, before) => {
   if (exchangeInForce(before) && !exchangeInForce(now)) useTender.end()
 })
 
-// Record the cash in hand on the exchange, so that it can be returned however the exchange ends.
+// Record the cash in hand on the exchange, so that it can be returned no matter how the exchange ends.
 useTender.subscribe(({ parts }) => {
   const exchange = exchangeInForce(useExchange.getState())
   if (!exchange?.order) return
@@ -111,7 +115,7 @@ useTender.subscribe(({ parts }) => {
   useExchange.setState({ exchange: { ...exchange, inHand } })
 })
 
-// Remove an exchange's uncharged card from the split, and keep the other parts.
+// If an exchange's card was not charged, remove it from the split and keep the other parts.
 useExchange.subscribe(({ exchange: now }, { exchange: before }) => {
   if (before?.stands.is !== 'card' || now?.stands.is !== 'choosing') return
   useTender.setState(({ parts }) => ({ parts: parts.filter(({ method }) => method !== 'card') }))

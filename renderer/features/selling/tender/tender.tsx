@@ -23,7 +23,7 @@ import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
 
-/** Until an event is chosen, the tender shows this currency's notes to keep its layout. */
+/** Until an event is chosen, the payment panel shows this currency's banknotes, so that its layout stays the same. */
 const fallbackCurrency = 'EUR'
 
 /** The amount due and the payment methods. Pinned to the bottom, so it never scrolls. */
@@ -91,12 +91,11 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   const panel = useTender(state => state.panel)
   const isOpen = useTill(state => state.sale.step === 'open')
   const typed = useDesk(state => state.typed)
-  // An open basket tool takes digits and Enter, and uses the space of the cash controls.
+  // An open basket tool handles digits and Enter, and takes the place of the cash controls.
   const isToolOpen = useBasketTool(
     ({ tool }) => addsGoods(tool) || tool === 'buyer' || (tool !== undefined && bill.ticketCount > 0),
   )
-  // While a tool is open, selling is stopped or a lost response is being checked, the form is only hidden and keeps its
-  // input.
+  // The form is hidden but keeps its input while a tool is open, selling is stopped or a lost response is being checked.
   const isForm = panel !== 'notes' && isSelling && bill.itemCount > 0 && !isToolOpen
   // In the goods list, Alt+G sells a gift card instead of paying with one.
   const isChoosingGoods = useBasketTool(({ tool }) => addsGoods(tool))
@@ -140,7 +139,7 @@ function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSel
   )
 }
 
-/** Buttons for the exact total and the likely banknotes. One press sells. */
+/** Buttons for the exact total and the most likely banknotes. Pressing one completes the sale. */
 function QuickNotes(props: { bill: Bill; currency: string; disabled: boolean }) {
   const { bill, currency, disabled } = props
   const { totalMinor, itemCount } = bill

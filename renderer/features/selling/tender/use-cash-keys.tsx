@@ -9,8 +9,9 @@ import { typedNext } from './cash'
 import { Problem } from './panel'
 
 /**
- * Keys for a panel that takes cash while the counter's own keys are disabled. Digits enter the cash received. A price key
- * is meant for the next customer, so it clears the digits, explains why it was ignored and blocks the next Enter.
+ * Handles the keys for a panel that takes cash while the counter's own keys are disabled. Digits enter the cash received.
+ * A price key is assumed to be meant for the next customer. Pressing one clears the digits, shows why the key was ignored
+ * and blocks the next Enter.
  * @param others other counter keys to treat like price keys
  */
 export function useCashKeys(
@@ -27,7 +28,8 @@ export function useCashKeys(
     key,
     () => useDesk.setState(({ typed }) => ({ typed: typedNext(typed, key, currency) })),
   ])
-  // Digits before a price key were a ticket count. Before any other key they are the cash received, and are kept.
+  // Digits typed before a price key were a ticket count. Digits typed before any other key are the cash received, so they
+  // are kept.
   function ignoreWithCount() {
     clearDigits()
     ignore()

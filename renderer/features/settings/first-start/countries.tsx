@@ -3,7 +3,7 @@ import { Callout } from '../../../ui/banner'
 import { format } from '../../../ui/text'
 import { firstStartText as text } from '../../../ui/text/later'
 
-/** Before any sale is made, lists the countries whose legal requirements for tills this one does not meet. */
+/** Lists the countries whose legal requirements this till does not meet. Shown before any sale is made. */
 export function Countries() {
   const names = new Intl.DisplayNames(format.locale, { type: 'region' })
   const barred = barredCountries

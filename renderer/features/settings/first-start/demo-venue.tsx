@@ -18,7 +18,7 @@ async function loadDemo(): Promise<void> {
   }
 }
 
-/** Loads the demo venue, which needs no setup, and shows a live count of what is loaded. */
+/** Loads the demo venue, which needs no setup, and shows a live count of the items loaded. */
 export function DemoVenue() {
   const { state, busy, run } = useAction(loadDemo)
   return (

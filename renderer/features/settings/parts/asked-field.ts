@@ -3,11 +3,14 @@ import { create } from 'zustand'
 
 const useAsked = create<{ card?: string; label?: string | undefined }>(() => ({}))
 
-/** Makes a card focus the field with this label once it is shown. Without a label, no field is focused. */
+/** Makes a card focus the field with this label when the card appears. If no label is given, no field is focused. */
 export const askForField = (card: string, label: string | undefined): void =>
   useAsked.setState({ card, label })
 
-/** The ref for a card's container. If no field has the label (the card's title, say), the first field is focused. */
+/**
+ * Returns the ref for a card's container. If the requested label matches no field (for example, because it is the card's
+ * title), the first field is focused.
+ */
 export function useAskedField(card: string) {
   const asked = useAsked()
   const box = useRef<HTMLDivElement>(null)

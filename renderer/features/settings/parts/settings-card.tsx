@@ -9,7 +9,7 @@ import { useCardsPage } from './saved-together'
 
 export interface SettingsCardProps {
   title: string
-  /** Whether the card has unsaved changes. It can only be saved if it does. */
+  /** Whether the card has unsaved changes. It cannot be saved otherwise. */
   isDirty: boolean
   state: ActionState
   /** Validation errors, by field name. */

@@ -8,8 +8,9 @@ const isChanged = ({ seen, wanted }: DraftEdit<unknown>) => JSON.stringify(seen)
 const useUnsaved = unsavedDrafts(isChanged)
 
 /**
- * A card's draft. It tracks `now` until the user types, then keeps both the typed values and the values `seen` at that
- * moment. Supports plain values only. The draft is stored under the card's name, so it survives switching screens.
+ * A card's draft, which follows `now` until the user starts typing. From then on it keeps the typed values, and `seen`
+ * holds the values from before the edit. Only plain values are supported. The draft is stored under the card's name, so
+ * it is kept when the user switches screens.
  */
 export function useDraft<T>(card: string, now: T) {
   const [kept, change] = useUnsaved(card)

@@ -27,7 +27,7 @@ export function useSettings() {
     const { venue, selling } = await terminal.settings.read()
     setSettings({ venue, selling })
   })
-  // Settings may be changed at another till. Reload them, so that unedited cards show the current values.
+  // The settings can also be changed at another till. Reload them, so that unedited cards show the current values.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the revision says when to ask again
   useEffect(() => void run(), [run, changedAt])
   const keep = (saved: Partial<LoadedSettings>) => setSettings(before => before && { ...before, ...saved })

@@ -16,7 +16,7 @@ interface AccessFormProps {
   /** The action in progress. */
   busy: 'test' | 'save' | undefined
   said?: string | undefined
-  /** Whether the form edits the current settings, in which case empty fields keep their values. */
+  /** Whether the form edits the current settings. If so, leaving a field empty keeps its current value. */
   isEdit?: boolean
   onTest?(): void
   onSave(): void

@@ -13,7 +13,7 @@ interface InUseCardProps {
   onStartAgain(): void
 }
 
-/** The cluster this till uses now, and the one it will switch to. */
+/** Shows the cluster that this till uses now, and the cluster that it will switch to. */
 export function InUseCard({ access: { now, next }, busy, onKeep, onForget, onStartAgain }: InUseCardProps) {
   const addresses = (of: NonNullable<AccessState['now']>) =>
     of.isShared ? text.shared : of.endpoints.join(', ')

@@ -6,7 +6,7 @@ import { accessText, explain } from '../../../ui/text/later'
 
 const text = accessText.result
 
-/** The result of a connection test: how far it got with each node, and what to do about a failure. */
+/** Shows how far a connection test got with each node, and what to do about any failure. */
 export function WayCard({ nodes }: { nodes: readonly NodeTest[] | undefined }) {
   return (
     <Card title={text.title} className="min-h-0">

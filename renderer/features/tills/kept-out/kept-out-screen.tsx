@@ -48,7 +48,7 @@ export function KeptOutScreen({ status }: { status: TerminalStatus }) {
   )
 }
 
-/** Groups nodes that have the same problem: they may all be on one computer. */
+/** Groups the nodes that have the same problem, because they may all be on one computer. */
 function Problems({ nodes }: { nodes: TerminalStatus['nodes'] }) {
   const problems = [...new Set(nodes.map(problemOf))]
   const withProblem = (problem: string | undefined) =>

@@ -2,7 +2,7 @@ import { OverlayDialog } from '../../../ui/overlay-dialog'
 import { appText } from '../../../ui/text'
 import { PinForm } from '../pin-form'
 
-/** Lets a cashier set the PIN they use to take over a till. */
+/** Lets cashiers set the PIN that they use to take over a till. */
 export function PinDialog() {
   return (
     <OverlayDialog title={appText.menu.pin} width="w-96">

@@ -12,7 +12,7 @@ import { commonText, signInText as text } from '../../../ui/text'
 import { type DemoUser, type Tour, toursOf } from '../../../ui/tours'
 import { type ActionState, useAction } from '../../../ui/use-action'
 
-/** The demo's three cards, and a link for each other user. One press signs in. */
+/** Shows the demo's three user cards, and a link for each of the other users. A single click signs the user in. */
 export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
   const [, navigate] = useLocation()
   const programme = useProgramme()

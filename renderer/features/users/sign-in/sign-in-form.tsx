@@ -99,7 +99,7 @@ function SignInFailure({ state, paused }: { state: ActionState; paused: boolean 
   return paused && <Callout tone="danger" title={failureSentence(state.failure).what} />
 }
 
-/** The time until `username` may try again, by this page's monotonic clock. */
+/** The time left until `username` is allowed to try again, measured with this page's monotonic clock. */
 function usePause(username: string) {
   const [paused, setPaused] = useState({ username: '', until: 0 })
   const leftMs = useCountdown(paused.username === username ? paused.until : 0)

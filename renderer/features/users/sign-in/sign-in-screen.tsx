@@ -7,7 +7,7 @@ import { Tonight } from './tonight'
 
 const DemoUsers = loadedBeside('DemoUsers', () => import('./demo-users'))
 
-/** Shows tonight's events and the sign-in form, and in the demo its three cards. */
+/** Shows tonight's events and the sign-in form. In the demo, it also shows the three demo user cards. */
 export function SignInScreen() {
   const welcome = useTerminal(state => state.welcome)
   if (!welcome) return null
@@ -16,7 +16,8 @@ export function SignInScreen() {
     <div className="grid min-h-0 grow place-items-center">
       <main
         className={classes(
-          // On a large screen, centre it as a sheet, so that it does not sit in the corner of an empty page.
+          // On a large screen, show the content as a centred sheet, so that it does not sit in the corner of an empty
+          // page.
           'relative grid h-full w-full overflow-hidden',
           'min-[1400px]:max-w-300 min-[1400px]:rounded-card min-[1400px]:shadow-floating',
           isDemo

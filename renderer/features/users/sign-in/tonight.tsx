@@ -12,8 +12,8 @@ import { commonText, named, signInText as text } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 
 /**
- * The venue panel of the sign-in screen: a live overview of the evening, visible without signing in. `children` are
- * rendered above the events and take half of their space.
+ * The venue panel on the sign-in screen: a live overview of the evening, visible without signing in. `children` are
+ * rendered above the events and take up half of the space.
  */
 export function Tonight({ welcome, children }: { welcome: Welcome; children?: ReactNode }) {
   const now = useNow(60_000)

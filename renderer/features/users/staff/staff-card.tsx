@@ -26,7 +26,7 @@ interface StaffCardProps {
   onClose(): void
 }
 
-/** Edits a staff member and saves all changes together. On their own account admins can change only the name. */
+/** Edits a staff member and saves all the changes together. Admins who edit their own account can change only the name. */
 export function StaffCard({ user, onChanged, onOutdated, onClose }: StaffCardProps) {
   const isOwn = useUser()?.username === user.username
   const [draft, setDraft] = useState<StaffDraft>(emptyStaffDraft)

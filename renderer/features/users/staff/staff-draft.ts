@@ -4,12 +4,15 @@ import { mayCall } from '#shared/users/roles'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 
-/** An admin's unsaved changes to a user. Other fields are left untouched, even if they are changed concurrently. */
+/**
+ * An admin's unsaved changes to a user. Saving them leaves the other fields alone, even if someone else has changed those
+ * fields in the meantime.
+ */
 export interface StaffDraft {
   changes: Partial<StaffRecord>
-  /** Empty keeps the current password. */
+  /** If empty, the current password is kept. */
   password: string
-  /** Empty keeps the current PIN. */
+  /** If empty, the current PIN is kept. */
   pin: string
 }
 

@@ -13,8 +13,8 @@ const failureHoldsMs = 24 * 60 * 60 * 1000
 export const etcdFileName = platform.locations.programFile('etcd')
 
 /**
- * The cache of downloaded etcd binaries, with one subfolder per version. Each is assembled in a draft folder and renamed
- * into place atomically, so that an interrupted download leaves nothing that could be mistaken for a working etcd.
+ * The cache of downloaded etcd binaries, with one subfolder per version. Each subfolder is assembled as a draft and then
+ * renamed atomically. An interrupted download therefore leaves nothing that could be mistaken for a working etcd.
  */
 export class CacheFolder {
   private readonly failureMark: string
@@ -23,7 +23,7 @@ export class CacheFolder {
     this.failureMark = join(path, 'nothing-could-be-fetched')
   }
 
-  /** @returns the newest cached etcd that runs, restricted to the `minor` version if given, or undefined if there is none. */
+  /** @returns the newest working etcd in the cache (of the `minor` version, if given), or undefined if there is none */
   async newest(minor?: string): Promise<EtcdBinary | undefined> {
     const versions = (await this.entries())
       .filter(name => /^\d/.test(name) && (!minor || minorOf(name) === minor))
@@ -53,7 +53,8 @@ export class CacheFolder {
       try {
         await rename(filled, home)
       } catch (error) {
-        // The rename fails if the folder has files: another process was faster, or the cached etcd is damaged.
+        // The rename fails if the target has files, which means that another process was faster or the cached etcd is
+        // damaged.
         const kept = await inspectEtcd(etcd).catch(() => undefined)
         if (kept) return kept
         await rm(home, { recursive: true, force: true })

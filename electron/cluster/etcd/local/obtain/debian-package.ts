@@ -63,7 +63,7 @@ export class DebianPackages {
     return join(root, 'usr', 'bin')
   }
 
-  /** This machine's Debian mirrors. They are read from apt, so that none is hard-coded. */
+  /** This machine's Debian mirrors. They are read from apt, so that no mirror is hard-coded. */
   private async findDebianMirrors(): Promise<string[]> {
     const release = await readFile('/etc/os-release', 'utf8')
     const codename = /^VERSION_CODENAME=(\S+)$/m.exec(release)?.[1]
@@ -77,7 +77,7 @@ export class DebianPackages {
       .filter(line => line.startsWith(`Debian ${codename} `))
       .map(line => line.split(' ')[2] ?? '')
     if (listed.length > 0) return [...new Set(listed)]
-    // If apt's lists were deleted, as in container images, the mirror can only be found in its configuration.
+    // If apt's lists were deleted, as they are in container images, the mirror can only be found in apt's configuration.
     const planned = await this.run('apt-get', ['update', '--print-uris'])
     const pattern = new RegExp(`^'(\\S+/)dists/${codename}/InRelease'`, 'gm')
     return [...planned.matchAll(pattern)].map(match => match[1] ?? '')

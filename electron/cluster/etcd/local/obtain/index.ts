@@ -29,9 +29,9 @@ export interface ObtainOptions {
 }
 
 /**
- * Finds or downloads an etcd, trying ETCD_BIN, PATH, the cache folder, the official release and the distribution's
- * package in turn. Returns the first that is safe for production and not older than the data. Failing that, it logs a
- * warning and returns an etcd with known bugs, marked `belowFloor`.
+ * Finds or downloads an etcd. It tries ETCD_BIN, PATH, the cache folder, the official release and the distribution's
+ * package, in that order. Returns the first etcd that is safe for production and not older than the data. Failing that,
+ * it logs a warning and returns an etcd with known bugs, marked `belowFloor`.
  *
  * @throws LocalClusterFailure `etcd-missing` or `etcd-unfit`, listing everything that was tried, or `checksum` if a
  * download was altered.
@@ -68,7 +68,7 @@ async function searchEverywhere(search: Search, options: ObtainOptions): Promise
   const cache = new CacheFolder(join(options.cacheDir, 'etcd'))
   const here = await search.through(sourcesHere(environment, cache, minor))
   if (here) return here
-  // No distribution is ahead of the pinned release, so no download would be new enough.
+  // No distribution has a newer etcd than the pinned release, so no download would be new enough.
   if (release && search.needed && !isAtLeast(release.version, search.needed)) return undefined
   if (search.belowFloor && (await cache.failedLately())) return undefined
   const fetched = await search.through(sourcesElsewhere(environment, cache, release, onProgress))

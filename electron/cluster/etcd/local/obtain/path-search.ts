@@ -1,7 +1,7 @@
 import { access, constants } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 
-/** @returns the file of this name that a shell would run, or undefined. */
+/** @returns the file that a shell would run for this name, or undefined if there is none */
 export async function findOnPath(fileName: string, path: string | undefined): Promise<string | undefined> {
   for (const folder of (path ?? '').split(delimiter).filter(Boolean)) {
     const candidate = join(folder, fileName)

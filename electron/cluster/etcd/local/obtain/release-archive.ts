@@ -45,7 +45,7 @@ export const releases: Record<string, ReleaseArchive> = {
   ),
 }
 
-/** For a computer that joins a venue on etcd 3.5. No checksum is known for the other systems. */
+/** The releases for a computer that joins a venue running etcd 3.5. No checksums are known for other systems. */
 const olderReleases: Record<string, ReleaseArchive> = {
   'linux-x64': pinned(
     'linux-amd64.tar.gz',

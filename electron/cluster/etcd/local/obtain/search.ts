@@ -5,7 +5,7 @@ import type { EtcdBinary } from './binary'
 import type { BinarySource } from './sources'
 import { floorText, isAtLeast, minorOf, oldestThatRuns } from './versions'
 
-/** Tries sources until one has a recent enough etcd, and remembers the results of the others. */
+/** Tries each source until one has a recent enough etcd, and remembers what happened with the other sources. */
 export class Search {
   /** A message for each source that failed. */
   readonly tried: Message[] = []

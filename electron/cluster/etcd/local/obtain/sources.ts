@@ -6,14 +6,17 @@ import { DebianPackages } from './debian-package'
 import { findOnPath } from './path-search'
 import { type ReleaseArchive, releaseBaseUrl, unpackRelease } from './release-archive'
 
-/** One place to get an etcd from. */
+/** A source of etcd binaries. */
 export interface BinarySource {
   name: string
-  /** @returns undefined if the source does not apply; throws if it applies but fails. */
+  /**
+   * @returns undefined if the source does not apply
+   * @throws if the source applies but fails
+   */
   find(): Promise<EtcdBinary | undefined>
 }
 
-/** The sources on this computer, the user's explicit choice first. */
+/** The sources on this computer, starting with the user's explicit choice. */
 export function sourcesHere(
   environment: NodeJS.ProcessEnv,
   cache: CacheFolder,

@@ -33,7 +33,7 @@ export function compareVersions(left: string, right: string): number {
 /** Whether `version` is equal to or newer than `least`, such as `3.6` or `3.6.11`. */
 export const isAtLeast = (version: string, least: string): boolean => compareVersions(version, least) >= 0
 
-/** Minor versions newer than those listed pass, and older ones fail. */
+/** Whether the version meets the listed minimum. Minor versions newer than all those listed pass, and older ones fail. */
 function meets(version: string, listed: readonly string[]): boolean {
   const own = listed.find(floor => minorOf(floor) === minorOf(version))
   return (own ? [own] : listed).every(floor => isAtLeast(version, floor))

@@ -56,7 +56,7 @@ it('leaves consistent data after a power cut at any point, and creates no duplic
     isLast: true,
     part: { kind: 'customers', entries: [{ name: 'Guest 0', email: 'guest0@example.org' }] },
   })
-  /** Simulates a new process that dies after its first transaction. @returns true if it had nothing to send */
+  /** Simulates a new process that dies after its first transaction. @returns true if the process had nothing to send */
   async function isDone() {
     const replica = createReplica({ connection, log: quietLog, now: systemClock.now })
     await replica.ready

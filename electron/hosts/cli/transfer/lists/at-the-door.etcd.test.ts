@@ -19,7 +19,7 @@ const imported = (name: string, ...rows: string[]) =>
   venue.imported(name, ['Order,Barcode,Event,Row,Seat,Price,Name,Status', ...rows])
 
 /**
- * Admits a customer by override. Until the ticket reaches the door's list, the scan may return a different result and
+ * Admits a customer by override. Until the ticket reaches the door's list, the scan might return a different result and
  * admit no one.
  */
 async function overrule(code: string, despite: DoorResult): Promise<void> {
@@ -232,7 +232,7 @@ it('lets the usher choose when one customer’s number matches another’s barco
 
 it('forgets the customers of an undone import', async () => {
   const { door } = venue.foyer.staff
-  // A door reloads its whole list when it opens, so let that happen first.
+  // The door reloads its whole list when it opens, so wait for that first.
   await verdictOn('nonsense')
   await imported('a.csv', 'K100,770001,play,1,1,20,,paid')
   const listed = async () => (await door.find({ text: 'K100' })).parties

@@ -21,7 +21,7 @@ const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => 
   venue = created
 })
 
-/** Refunds, reprints, exchanges or collects one ticket of each order, twice. */
+/** Goes through the orders twice, randomly refunding, reprinting, exchanging or collecting their tickets. */
 async function changeOrders(seed: number) {
   const { pick } = seededRandom('cashier', seed)
   const { staff, keys } = venue.foyer

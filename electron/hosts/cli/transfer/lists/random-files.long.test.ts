@@ -30,7 +30,7 @@ async function exported() {
   }
 }
 
-/** Imports four files from an old system, compares the venue with that system after each, and then undoes them all. */
+/** Imports four files from an old system and compares the venue with that system after each one. Then undoes all four. */
 async function follow(
   old: ReturnType<typeof openOldSystem>,
   fileOf: (day: string) => string[],

@@ -36,7 +36,7 @@ With --json the last line is {"kind":"plan","read","written","rejected","seats",
     const flags = planFlags(invocation)
     try {
       const file = openPlanFile(await contentOf(path))
-      // Reject a file with no plan in it before starting a cluster.
+      // Reject a file that contains no plan, before a cluster is started.
       const trial = trialOf(file, { names: text.names, answers: flags.answers })
       if (flags.isTrial || placesOf(trial.plan) === 0) {
         const obstacles = obstaclesOf(trial, flags.capacity, flags.allowsRejected)

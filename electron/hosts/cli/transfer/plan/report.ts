@@ -48,7 +48,7 @@ function questionLines(asked: PlanQuestion) {
   ]
 }
 
-/** @param end the outcome for the plan; `written` is its number of seats */
+/** @param end the outcome for the plan, where `written` is the number of seats */
 export function reportOf(
   trial: PlanImportPreview,
   obstacles: string[],

@@ -10,7 +10,7 @@ import { commandActor } from '../../trail'
 import type { PlanFlags } from './flags'
 import { type HallLayoutRow, named, namesOf, type PlanTarget } from './venue'
 
-/** The layout that a file is imported into. Neither it nor its hall has to exist yet. */
+/** The layout that a file is imported into. Neither the layout nor its hall has to exist yet. */
 export interface PlanImportTarget extends Input<'halls', 'create'> {
   /** The plan whose ids are reused for the file's seats. */
   before: HallPlan
@@ -32,7 +32,7 @@ export async function targetOf(
   if (hall && !flags.takeOver) checkUndisturbed(hall, layout)
   const layoutName = layout?.name ?? flags.layout ?? venue.words.hallsText.firstLayout
   const hallId = hall?.hallId ?? newIdFor(flags.hall)
-  // A new layout takes its ids from another one, so that a performance can move between them.
+  // A new layout reuses the ids of another layout, so that a performance can move between the two.
   const source = [layout, ...layouts].find(one => one?.versions[0])
   const version = source?.versions[0]?.version
   return {

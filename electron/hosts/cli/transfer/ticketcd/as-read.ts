@@ -2,7 +2,7 @@ import type { ImportedShop, ShopEvent } from '../../../../services/imports/file/
 
 const eventsShown = 50
 
-/** Lists a file's dates next to how they were interpreted: the event dates, and the first and last purchase dates. */
+/** Lists a file's event dates and its first and last purchase dates, each alongside how it was interpreted. */
 export function datesAsRead({ events, sales }: ImportedShop, timeZone: string): string[] {
   const day = new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'long' })
   const time = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'short' })

@@ -47,7 +47,7 @@ export function reportOf(
   }
 }
 
-/** For an outcome without figures. */
+/** The report for an outcome without figures. */
 export const plainReport = (sentences: string[], ok: boolean): Imported => ({
   lines: sentences.map(harmless),
   result: {

@@ -283,7 +283,7 @@ it('an import or its undo can be interrupted at any point, and the same command 
   expect((await imported(small)).said).toContain('Import TCD2 is complete')
 })
 
-/** Kills the import's process while it sends the transaction with its 190th order of 202. */
+/** Kills the import process while it is sending the transaction that contains order 190 of 202. */
 async function killedImport(): Promise<void> {
   await using proxy = await startFaultProxy(cluster.endpoints[0] ?? '')
   const path = join(folder, 'in.json')

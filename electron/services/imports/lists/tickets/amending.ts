@@ -3,7 +3,7 @@ import { halfDayMs, type ImportEntry } from '#shared/imports/entries'
 import { noteAtMost } from './order'
 import type { KnownOrder } from './orders'
 
-/* The changes that a later file may make to an order, apart from its tickets and buyer. */
+/* The changes that a later file can make to an order, apart from its tickets and buyer. */
 
 /** An order's time of sale according to the file. Undefined if it is missing or in the future. */
 export function soldAt({ order, at = order.at }: ImportEntry<'tickets'>, nowMs: number): string | undefined {

@@ -4,9 +4,8 @@ import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { isStillThere, type TicketMatch, wasRefunded } from './matching'
 
 /**
- * The venue's existing data for a row, for the preview. Includes only the tickets for the same performance as the first
- * one.
- * @param wasPaid whether their order was paid before this import
+ * The venue's existing data for a row, shown in the preview. Includes only tickets for the first ticket's performance.
+ * @param wasPaid whether the tickets' order was paid before this import
  */
 export function asEntry(
   all: readonly [TicketMatch, ...TicketMatch[]],

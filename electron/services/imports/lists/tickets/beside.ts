@@ -34,10 +34,10 @@ function saved<Value extends ImportableRecord>(
 
 type StoredPackage = ReturnType<typeof keyspace.package.read>
 
-/** A season is shorter than this, so a package of the same name on later dates is the next season's. */
+/** A season is shorter than this, so a package with the same name on later dates belongs to the next season. */
 const seasonMs = 330 * 86_400_000
 
-/** The subscribers' packages. A missing package is created, without prices and not on sale, so that it can be renewed. */
+/** The subscribers' packages. A missing package is created so that it can be renewed. It has no prices and is not on sale. */
 export async function openPackages({ parts: { connection, replica }, importId }: ListImportContext) {
   const kind = keyspace.package
   const records = await readAll(connection, kind)
@@ -71,7 +71,7 @@ export async function openPackages({ parts: { connection, replica }, importId }:
             eventId => Math.abs(Date.parse(startOf(eventId)) - Date.parse(start)) < seasonMs,
           ),
       )
-      // A package needs at least two dates, so it is only written once it has a second.
+      // A package needs at least two dates, so it is not written until its second date is known.
       if (held) {
         const value =
           changed(held.value, { eventIds: [...held.value.eventIds, eventId] }, importId) ?? held.value

@@ -18,7 +18,7 @@ const isSamePerson = (had: User, { name, oldId, email }: ImportEntry<'customers'
   (oldId && oldId === had.brought?.oldId) ||
   (email && email.toLowerCase() === had.email?.toLowerCase())
 
-/** Whether a customer has a similar name, or had one before a later import. */
+/** Whether a customer's name is similar to the row's, or was similar before a later import changed it. */
 function hadName(had: User, said: ImportEntry<'customers'>): boolean {
   const earlier = unchangedFrom(had)
   return isAlike(said, had) || (earlier !== undefined && hadName(earlier, said))
@@ -51,9 +51,9 @@ export function openBuyers(occasion: ListImportContext) {
         ? last.fate
         : undefined,
     /**
-     * Excludes other people's orders, unless the row has one of their tickets. Two lists may use the same order number
-     * for different names with different barcodes. Without an order number, a different phone number indicates a
-     * different person.
+     * Excludes other people's orders, unless the row contains one of their tickets. Two lists may use the same order
+     * number for different people, with different barcodes. If there is no order number, a different phone number
+     * indicates a different person.
      */
     async withoutStrangers(
       orders: readonly KnownOrder[],
@@ -80,7 +80,10 @@ export function openBuyers(occasion: ListImportContext) {
         order => !isOther(order) || (!order.buyerPhone && order.elsewhere.tickets.some(isNamed)),
       )
     },
-    /** Among the orders that have a row's seats, those whose buyer appears in the row with a corrected name or address. */
+    /**
+     * Filters the orders that have a row's seats, keeping those whose buyer appears in the row with a corrected name or
+     * address.
+     */
     async correctedAmong(
       orders: readonly KnownOrder[],
       { order: { number, buyer, isWhole }, agency }: BuyerSaleEntry,
@@ -94,7 +97,7 @@ export function openBuyers(occasion: ListImportContext) {
         return hasSamePhone || isSamePerson(had, buyer) || areAlike(wordsOf(buyer.name), wordsOf(had.name))
       })
     },
-    /** Whether a row names an order's buyer, or neither has one. */
+    /** Whether a row names an order's buyer, or neither the row nor the order has a buyer. */
     async isBuyerOf(
       { buyer: username, buyerName }: KnownOrder,
       { order: { buyer } }: BuyerSaleEntry,

@@ -11,7 +11,10 @@ type Matches = readonly (TicketMatch | undefined)[]
 
 const dayMs = 86_400_000
 
-/** Derives a negative row's ticket count from its amount and these orders' tickets, including any it has already cancelled. */
+/**
+ * Derives a negative row's ticket count from its amount and these orders' tickets. Tickets that the same row has already
+ * cancelled are included.
+ */
 export function withRefundCounted(
   entry: CancellationEntry,
   eventId: string,
@@ -27,7 +30,7 @@ export function withRefundCounted(
   return { ...entry, tickets: countedBySum(entry, sold) }
 }
 
-/** Decides the fate of a cancelled row. */
+/** Determines the outcome of a cancelled row. */
 export function createCancelling(
   drafts: ReturnType<typeof createDrafts>,
   orders: ImportedOrders,

@@ -163,7 +163,7 @@ async function ordersMeant(
     const holder = areaId && slot !== undefined && places.holderOf({ eventId, areaId, slot }, undefined)
     return (holder && 'orderId' in holder && orders.byId.get(holder.orderId)) || []
   })
-  // In an additive file, places sold on a different day are additional tickets.
+  // If the file only adds tickets, places sold on a different day are new tickets.
   if (
     entry.order.onlyAdds &&
     entry.state === 'paid' &&

@@ -21,7 +21,7 @@ import { createSeating } from './seating'
 import { createTwinFinder } from './twins'
 import { zerosOf } from './zeros'
 
-/** The steps of a ticket import share the venue's records, the drafts, and the tickets matched by earlier rows. */
+/** The state shared by the steps of a ticket import: the venue's records, the drafts, and the tickets matched so far. */
 export type TicketImportContext = Awaited<ReturnType<typeof openDesk>>
 
 export async function openDesk(occasion: ListImportContext) {
@@ -37,7 +37,7 @@ export async function openDesk(occasion: ListImportContext) {
   const { matched } = meant
   const withZeros = zerosOf(orders.records)
   const drafts = createDrafts(occasion, { orders, places, matched, buyerOf: buyers.buyerOf, entered })
-  /** The orders that this file has marked as paid or unpaid. That changes all their rows. */
+  /** The orders that this file has marked as paid or unpaid. Such a change affects all of an order's rows. */
   const repaid = new WeakSet<KnownOrder>()
   return {
     ...meant,

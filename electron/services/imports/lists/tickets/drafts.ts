@@ -20,7 +20,7 @@ import type { SeatingVerdict } from './seating'
 type DraftSaleEntry = ImportEntry<'tickets'>
 type PerformanceRef = { eventId: string; start: string }
 
-/** One transaction can compare the claims of this many tickets. A larger order is split. */
+/** The most tickets whose claims one transaction can compare. A larger order is split. */
 const ticketsInOrder = 40
 const dayMs = 86_400_000
 
@@ -35,13 +35,16 @@ function withPlacesRemembered(had: HeldOrder['value'], next: HeldOrder['value'])
 interface DraftDependencies {
   orders: ImportedOrders
   places: ImportPlaces
-  /** The tickets that a row has matched. */
+  /** The tickets that have been matched to a row. */
   matched: WeakSet<OldTicket>
   buyerOf(entry: DraftSaleEntry, turn: ImportBatch): Promise<string | undefined>
   entered(): ReturnType<typeof enteredTickets>
 }
 
-/** Drafts of the orders changed by the rows of one order in the file. They are written after the last of those rows. */
+/**
+ * Keeps drafts of the venue's orders while the rows of one imported order change them. The drafts are written after the
+ * last row.
+ */
 export function createDrafts(
   { parts, importId }: ListImportContext,
   { orders, places, matched, buyerOf, entered }: DraftDependencies,

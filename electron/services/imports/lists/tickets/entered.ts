@@ -13,7 +13,10 @@ import { dayAt } from '../../../../terminal/venue-day'
 /** The key that `enteredTickets` uses for a ticket. */
 export const ticketAt = (place: Place): string => `${place.eventId} ${placeId(place)}`
 
-/** Each admitted ticket's performance and place, by order. @param isAnyScan also include scans that an usher has undone */
+/**
+ * The performance and place of each admitted ticket, keyed by order. @param isAnyScan also include scans that an usher
+ * has undone
+ */
 export async function enteredTickets(
   connection: Connection,
   { isAnyScan = false } = {},
@@ -64,8 +67,7 @@ export function oldScans(state: ReplicaState, order: Order, entered: readonly st
 }
 
 /**
- * Whether an earlier state of an order has these tickets as they were when admitted: paid, with their barcodes and old
- * scans.
+ * Whether reverting an order to `earlier` keeps its admitted tickets intact: paid, with the same barcodes and old scans.
  * @param earlier undefined if the order would be removed
  */
 export function keepsEntries(order: Order, earlier: Order | undefined, entered: readonly string[]): boolean {

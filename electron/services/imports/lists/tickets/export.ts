@@ -10,7 +10,10 @@ import { allOrders } from '../../../orders'
 import { type ListImportDependencies, readAll } from '../shelf'
 import { enteredTickets, ticketAt } from './entered'
 
-/** Every sold or reserved ticket. Only imported barcodes can be exported, because the venue's own are signed at print time. */
+/**
+ * Every sold or reserved ticket. Only imported barcodes can be exported, because the venue's own codes are signed at
+ * print time.
+ */
 export async function allTickets({ connection }: ListImportDependencies): Promise<ImportEntry<'tickets'>[]> {
   const users = new Map(
     (await readAll(connection, keyspace.user)).map(({ value }) => [value.username, value]),

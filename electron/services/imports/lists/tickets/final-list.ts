@@ -4,8 +4,8 @@ import type { ImportBatch } from '../shelf'
 import type { openLists } from './beside'
 
 /**
- * Records each of an agency's rows in its list. A list becoming final is a change even if no ticket changes, so one of
- * its rows gets the fate `final`.
+ * Records each of an agency's rows in the agency's list. Marking a list as final is a change even if no ticket changes,
+ * so one of its rows gets the outcome `final`.
  */
 export function listNoter(lists: () => ReturnType<typeof openLists>) {
   /** A list has become final, and no row has been reported as written yet. */

@@ -5,7 +5,7 @@ import type { TicketMatch } from './matching'
 import type { ImportPlaces } from './places'
 import type { SeatingVerdict } from './seating'
 
-/** The tickets in a row that newly take a house seat, or a seat beyond their agency's quota. */
+/** The tickets in a row that take a new house seat, or a new seat outside their agency's quota. */
 export function takenFromVenue(
   places: ImportPlaces,
   entry: ImportEntry<'tickets'>,

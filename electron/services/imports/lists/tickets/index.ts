@@ -36,11 +36,14 @@ export async function ticketShelf(
   const { orders, places, drafts, lists } = desk
   const noteInList = listNoter(lists)
   let rows = noRows()
-  /** Set if the file should have all of a seller's tickets, as an agency's final list or the old system's later file does. */
+  /**
+   * Set if the file should contain all of a seller's tickets, such as an agency's final list or a later file from the old
+   * system.
+   */
   let whole: { agency: string | undefined; hasAllDates: boolean | undefined } | undefined
 
   return {
-    // An undo removes orders first, because an order that it restores may need one of their seats.
+    // An undo removes new orders first, because an order that it restores may need one of their seats.
     records: orders.records.toSorted(
       (a, b) => Number(Boolean(a.value.brought?.before)) - Number(Boolean(b.value.brought?.before)),
     ),

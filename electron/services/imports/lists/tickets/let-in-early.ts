@@ -24,7 +24,10 @@ import type { ListImportDependencies } from '../shelf'
 const { entry } = keyspace
 const dayMs = 86_400_000
 
-/** A party with one barcode was admitted one person at a time. Each person gets one entry in `keys`, until they run out. */
+/**
+ * Shares out the passages of a party that was admitted with one barcode. Each person gets one of `keys`, until the keys
+ * run out.
+ */
 function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<string, Passage[]> {
   const shared = new Map<string, Passage[]>()
   for (const { despite: _, ...passage } of passages) {
@@ -35,7 +38,10 @@ function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<s
   return shared
 }
 
-/** A door may have admitted a barcode by override before it was imported as paid. This moves that entry to the ticket. */
+/**
+ * A door may have admitted a barcode by override before it was imported as paid. This moves the resulting door entry to
+ * the ticket.
+ */
 export function earlyEntries({ connection, replica, clock }: ListImportDependencies) {
   const isNear = (start: string) => Math.abs(Date.parse(start) - clock.now()) <= 2 * dayMs
   /** Keyed by day and code. A door that serves all performances may record the entry under any of them. */

@@ -17,9 +17,9 @@ export interface TicketMatch {
 /**
  * Finds the ticket in these orders that a file refers to: by barcode, or failing that by seat. Tickets with neither are
  * matched by count.
- * @param isWhole whether the file has the whole order, so that a barcode may have moved from another performance
+ * @param isWhole whether the file has the whole order, in which case a barcode may have moved from another performance
  * @param isMatched whether an earlier row matched the ticket
- * @param isListed whether a barcode is still valid, because a row has it or the file is additive
+ * @param isListed whether a barcode is still valid, because a row has it or the file only adds tickets
  * @param isForOtherRow whether the ticket has a different price name, which another row of the order uses
  * @param number the order number in the file. The venue's own export uses the local order number
  */
@@ -51,8 +51,8 @@ export function matchOf(
   )
   const isUsed = ({ cancelled }: OldTicket) =>
     reversal && cancelled?.reversal && cancelled.reversal !== reversal
-  // A cancelled row prefers a ticket already cancelled by a row, then one at the same price, then one that the venue has
-  // refunded, then one without a barcode. A valid row matches a refunded ticket last.
+  // A cancelled row matches tickets in this order: already cancelled by a row, same price, refunded by the venue, no
+  // barcode. A valid row matches a refunded ticket only as a last resort.
   const rankOf = ({ order, old }: TicketMatch) =>
     (isWhole && !reversal && old.cancelled?.wasLeftOut
       ? 16
@@ -73,7 +73,7 @@ export function matchOf(
     match.old.isCodeShared &&
     (isExportedBare(match) || (slot === undefined ? wasRefunded(match) : !isStillThere(match)))
   const hasOtherCode = (old: OldTicket) => Boolean(code && old.code && old.code !== code)
-  /** A ticket without a seat has been given a new barcode if its old one is no longer in the file. */
+  /** If an unseated ticket's barcode is no longer in the file, the ticket has been given a new barcode. */
   const hasLostCode = (old: OldTicket) =>
     !old.isCancelled && (areaId ?? old.areaId) === old.areaId && old.code && !isListed(old.code)
   const isKnownParty = all.some(({ old }) => old.code === partyCode)
@@ -107,7 +107,7 @@ export function matchOf(
   )
 }
 
-/** If a row's barcode has moved from another performance, its tickets without a barcode have moved with it. */
+/** If a row's barcode has moved from another performance, the row's other tickets that have no barcode have moved too. */
 export function withCompanions(
   matches: readonly (TicketMatch | undefined)[],
   eventId: string,
@@ -123,8 +123,8 @@ export function withCompanions(
 }
 
 /**
- * The tickets in these orders that have no barcode and whose seats appear in none of their order's rows. They receive a
- * row's new seats.
+ * The tickets in these orders that have no barcode and whose seats are not in any of their order's rows. These tickets
+ * are given a row's new seats.
  * @param listed the tickets in the order's rows for this performance
  */
 export function leftBehind(
@@ -142,10 +142,10 @@ export function leftBehind(
   return orders.flatMap(order => order.elsewhere.tickets.filter(isLeft).map(old => ({ order, old })))
 }
 
-/** Any other order is the venue's own, and its rows come from the venue's export. */
+/** An order that was not imported is the venue's own, and its rows come from the venue's export. */
 export const isImported = ({ isOpen, held }: KnownOrder) => isOpen || held !== undefined
 
-/** Whether a ticket is still on its imported place. */
+/** Whether a ticket still has the place that it was imported with. */
 export const isStillThere = ({ order: { held, isOpen }, old }: TicketMatch): boolean =>
   isOpen ||
   !held ||
@@ -188,7 +188,7 @@ export function wasPaidBackHere(match: TicketMatch): boolean {
   )
 }
 
-/** The fate of a cancelled row whose tickets the venue no longer has. */
+/** The outcome for a cancelled row whose tickets the venue no longer has. */
 export function fateOfGone(all: readonly TicketMatch[]): ImportOutcome {
   const matches = all.filter(match => !match.old.isCancelled)
   if (matches.some(wasPaidBackHere)) return 'refunded-twice'
@@ -274,6 +274,9 @@ export function saysOtherwise(
   )
 }
 
-/** Whether a later list should still contain a ticket: it is valid, even if moved, or its agency still owes money for it. */
+/**
+ * Whether a later list should still contain a ticket. It should if the ticket is valid (even if moved) or its agency
+ * still owes money for it.
+ */
 export const isStillCounted = (match: TicketMatch): boolean =>
   !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

@@ -14,7 +14,7 @@ export function createMeant({ replica, clock }: ListImportDependencies) {
       order.elsewhere.tickets.flatMap(old => (old.isCancelled || matched.has(old) ? [] : { order, old })),
     )
 
-  /** Two lists may use the same number for different people. Keeps only the orders of the buyers that this file has matched. */
+  /** Two lists may use the same order number for different people, so keep only the orders whose buyer this file has matched. */
   function ofSameBuyer(family: readonly KnownOrder[]): KnownOrder[] {
     const meant = family.filter(order => order.elsewhere.tickets.some(old => matched.has(old)))
     return family.filter(({ buyer }) => meant.some(order => order.buyer === buyer))
@@ -29,7 +29,7 @@ export function createMeant({ replica, clock }: ListImportDependencies) {
       ({ old: { eventId } }) => !eventIds.includes(eventId) && isAhead(eventId),
     )
 
-  /** Whether a ticket is still valid for an upcoming performance for which the file's order no longer has a row. */
+  /** Whether a ticket for an upcoming performance is still valid, although the file's order no longer has a row for that date. */
   const isLeftByFile = (match: TicketMatch, { order }: ImportEntry<'tickets'>, { part }: ImportBatch) =>
     isImported(match.order) &&
     isStillThere(match) &&

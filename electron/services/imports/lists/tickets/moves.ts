@@ -16,8 +16,8 @@ export function movesOf(
   matched: WeakSet<OldTicket>,
 ) {
   /**
-   * The ticket that gives up its seat to the row's ticket `n`. It takes that ticket's old seat until its own row or the
-   * end of its order is reached.
+   * The ticket that gives up its seat to the row's ticket `n`. The displaced ticket takes `n`'s old seat until the import
+   * reaches its own row or the end of its order.
    */
   function displacedBy(place: Place, n: number): OldTicket | undefined {
     const { order, old } = matches[n] ?? {}

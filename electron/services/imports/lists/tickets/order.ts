@@ -22,11 +22,11 @@ export interface ImportedOrderDetails
   isPaid: boolean
   /** The deposit that the previous system took for a reservation. */
   depositMinor?: number | undefined
-  /** When it was sold. */
+  /** When the order was sold. */
   at: string
 }
 
-/** The ids of imported orders begin with this, so that they can be read without the others. */
+/** The id prefix of imported orders, which lets them be read separately from other orders. */
 export const idStart = 'x.'
 
 export const shortHash = (...parts: unknown[]): string => hash('sha256', JSON.stringify(parts)).slice(0, 16)
@@ -78,7 +78,10 @@ export function noteOf(
 
 const owedForMs = 365 * 86_400_000
 
-/** A reservation expires when its next performance starts. An amount owed for a past performance can be paid for up to a year. */
+/**
+ * A reservation expires when its next performance starts. If the performance is over, the amount owed stays payable for
+ * up to a year.
+ */
 function keptUntil(lines: readonly TicketLine[], nowMs: number): string {
   const ahead = lines.map(line => line.eventStart).filter(start => Date.parse(start) > nowMs)
   return ahead.sort()[0] ?? new Date(nowMs + owedForMs).toISOString()
@@ -137,7 +140,7 @@ export function orderOf(
   }
 }
 
-/** A new state of an order that keeps its local steps and reprints. Each ticket keeps the start time it was sold for. */
+/** Returns an order's new state, preserving its local steps and reprints. Each ticket keeps the start time that it was sold for. */
 export function withStepsOf({ operations, lines }: Order, order: Order): Order {
   const printed = (line: TicketLine) => {
     const { issue, eventStart = line.eventStart } =
@@ -186,8 +189,8 @@ function lineOf(state: ReplicaState, ticket: OldTicket, seller: string | undefin
 }
 
 /**
- * A season ticket is one seat on all dates of a package. If the seats differ between dates, the first seat on each date
- * goes to one person, and so on.
+ * A season ticket is one seat on all of a package's dates. If the seats differ between dates, each date's first seat goes
+ * to the first person, and so on.
  */
 function withSeasons(
   state: ReplicaState,

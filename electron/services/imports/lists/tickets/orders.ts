@@ -19,13 +19,13 @@ import type { ImportPlaces } from './places'
 
 export type HeldOrder = ExistingRecord<Order & ImportableRecord>
 
-/** An order that a file may refer to. */
+/** An order that a file can refer to. */
 export interface KnownOrder extends ImportedOrderDetails {
   /** Absent until the order is first written, and for an order that the venue sold itself. */
   held?: HeldOrder
   /** The order, if the venue sold it itself. */
   ofVenue?: Order
-  /** The order's tickets and payments are still as imported, so a file may change it. */
+  /** Whether the order's tickets and payments are still as imported, so that a file is allowed to change the order. */
   isOpen: boolean
   buyerName?: string | undefined
   buyerPhone?: string | undefined
@@ -41,7 +41,7 @@ export async function readImported({
   return all
 }
 
-/** Whether the venue has only added a note to the order or reprinted its tickets. */
+/** Whether the venue's only changes to the order were to add a note or reprint tickets. */
 const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: Order): boolean =>
   steps.length > 0 &&
   steps.length === operations.length &&
@@ -50,7 +50,7 @@ const hasSameTickets = ({ steps = [], operations, erasedAt, moves, cancelled }: 
 
 export type ImportedOrders = Awaited<ReturnType<typeof openOrders>>
 
-/** The imported orders, by their ids, numbers and barcodes. */
+/** The imported orders, indexed by id, number and barcode. */
 export async function openOrders(parts: ListImportDependencies) {
   const { connection } = parts
   const records = await readImported(parts)
@@ -99,7 +99,10 @@ export async function openOrders(parts: ListImportDependencies) {
   }
 }
 
-/** The write that changes an order from one state to another, including its claims and indexes. Undefined means no order. */
+/**
+ * The write that takes an order from one state to another, including its claims and indexes. An undefined state means
+ * that the order does not exist.
+ */
 export function orderWrite(
   places: ImportPlaces,
   held: HeldOrder,
@@ -128,7 +131,7 @@ export function orderWrite(
   }
 }
 
-/** The orders that one order in the file was split into, and the id for the next one. */
+/** The venue's orders that were created by splitting one order in the file, and the id for the next such order. */
 export async function familyOf(
   orders: ImportedOrders,
   { order: { key, lastingKey = key, number }, agency, tickets }: ImportEntry<'tickets'>,

@@ -9,7 +9,10 @@ export function createOwnExport(orders: ImportedOrders) {
   const met = new WeakSet<TicketLine>()
   const exported = new WeakSet<KnownOrder>()
   return {
-    /** Whether the row has the number of such an order, which currently has these tickets. No later row can match them. */
+    /**
+     * Whether the row's order number and tickets match the current state of one of the venue's own orders. If so, no
+     * later row can match those tickets.
+     */
     async isRowOf(
       { order: { number }, state, tickets }: ImportEntry<'tickets'>,
       eventId: string,

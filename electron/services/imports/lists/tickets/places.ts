@@ -63,8 +63,8 @@ export function openPlaces(
   }
 
   /**
-   * Picks a place from the agency's quota, or else an available one. Without an area, picks an ordinary seat. `among`
-   * restricts the slots, and `needs` the kind of place.
+   * Picks a place from the agency's quota, or else any available place. If no area is given, picks an ordinary seat.
+   * `among` restricts the slots, and `needs` restricts the kind of place.
    */
   function pick(
     eventId: string,
@@ -122,11 +122,14 @@ export function openPlaces(
     return undefined
   }
 
-  /** Writes the claims that differ between two states of an order. A blocked place that it took is blocked again on release. */
+  /**
+   * Writes the claims that differ between two states of an order. A place that was blocked before the order took it is
+   * blocked again on release.
+   */
   function moved(before: Order | undefined, after: Order | undefined): { ops: Op[]; guards: Compare[] } {
     const [had, has] = [before, after].map(order => (order ? claimsOf(order) : new Map<string, string>()))
     const [ops, guards]: [Op[], Compare[]] = [[], []]
-    /** Records that a place, currently claimed as `value`, reverts to the given block. */
+    /** Records that a place reverts to the given block when it is released. `value` is its current claim. */
     function lend(place: Place, value: string, text: string) {
       const [key, block] = [claimKey(place), read(text)]
       guards.push({ key, target: 'value', is: '=', value })
@@ -172,7 +175,7 @@ export function openPlaces(
 
   return {
     holderOf,
-    /** Whether the place is in the agency's quota, or was until one of the agency's tickets took it. */
+    /** Whether the place is in the agency's quota, or was in it until one of the agency's tickets took the place. */
     isInQuota: (place: Place, agency: string) =>
       [stored, blocksBehind].some(texts => agencyAt(place, read(texts.get(claimKey(place)))) === agency),
     /** The description of the house hold on a place, if there is one. */

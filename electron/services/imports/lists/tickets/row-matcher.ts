@@ -7,13 +7,13 @@ import type { KnownOrder } from './orders'
 type SaleToMatch = ImportEntry<'tickets'>
 
 interface RowMatcherDependencies {
-  /** The tickets that a row has matched. */
+  /** The tickets that have been matched to a row. */
   matched: WeakSet<OldTicket>
   withZeros(entry: SaleToMatch): SaleToMatch
   isBuyerOf(order: KnownOrder, entry: SaleToMatch): Promise<boolean>
 }
 
-/** Matches each ticket in a row to one of the venue's tickets in the orders `meant`. No later row can match the same ticket. */
+/** Matches each ticket in a row to one of the venue's tickets in the `meant` orders. No later row can match the same ticket. */
 export function createRowMatcher({ matched, withZeros, isBuyerOf }: RowMatcherDependencies) {
   const isMatched = (old: OldTicket) => matched.has(old)
   const codes = new WeakMap<ImportBatch['part'], Set<string | undefined>>()

@@ -8,7 +8,7 @@ import { familyOf, type KnownOrder } from './orders'
 
 type OrderSaleEntry = ImportEntry<'tickets'>
 
-/** The accumulated result of the rows of one order in the file. */
+/** The accumulated result of processing one order's rows. */
 export interface OrderRowsSummary {
   hasValid: boolean
   /** A row was not imported, so the file's version of the order is incomplete. */
@@ -30,8 +30,8 @@ export const noRows = (): OrderRowsSummary => ({
 })
 
 /**
- * Cancels an order's tickets that were in an earlier file but are missing from this one. @returns the last row's fate and
- * the removed tickets, if there were any
+ * Cancels an order's tickets that were in an earlier file but are missing from this file.
+ * @returns the last row's outcome and the removed tickets, if there were any
  */
 export async function cancelRest(
   desk: TicketImportContext,
@@ -50,7 +50,7 @@ export async function cancelRest(
     ...(entry.order.hasAllDates ? onOtherDates(family, turn) : []),
   ]
   for (const { old } of rest) await places.load(old.eventId)
-  // A moved ticket's seat may already be included, under the ticket that it displaced.
+  // Skip a moved ticket if `rest` already includes its seat, through the ticket that it displaced.
   const moved = rows.moved.filter(
     ({ old }) => old.eventId === rest[0]?.old.eventId && !rest.some(match => isSamePlace(match.old, old)),
   )

@@ -13,8 +13,8 @@ import type { ImportPlaces, PlaceOccupant } from './places'
 export type SeatingVerdict = Pick<EntryImportResult, 'fate' | 'refused' | 'after'>
 
 /**
- * Finds a place for each ticket in a row that is new or has moved. Either all are placed or none is. If `isLeft` reports
- * that another ticket in the order has vacated a seat, that seat is available to the row's ticket `n`.
+ * Finds a place for each new or moved ticket in a row. Either all are placed or none is. If `isLeft` reports that another
+ * ticket in the order has vacated a seat, that seat is available to the row's ticket `n`.
  */
 export function createSeating(
   { connection, replica }: ListImportDependencies,

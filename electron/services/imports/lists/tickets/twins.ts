@@ -6,7 +6,7 @@ import type { ImportedOrders, KnownOrder } from './orders'
 
 type TwinSaleEntry = ImportEntry<'tickets'>
 
-/** Finds the tickets that a new row may replace, since without order numbers nothing shows that a booking has changed date. */
+/** Finds the tickets that a new row might replace. Without order numbers, nothing shows that a booking has changed date. */
 export function createTwinFinder(
   { replica, clock }: ListImportDependencies,
   orders: ImportedOrders,
@@ -18,7 +18,10 @@ export function createTwinFinder(
       ofBuyers.set(own.buyer, [own])
   const eventOf = (eventId: string) => replica.state.inventories.get(eventId)?.event?.value
 
-  /** @returns as many of that buyer's tickets for another upcoming date of the show, which the file does not list for them */
+  /**
+   * @returns the same number of the buyer's tickets for another upcoming date of the show, if the file no longer lists
+   * the buyer for that date
+   */
   return function twinOf(
     entry: TwinSaleEntry,
     eventId: string,

@@ -5,7 +5,7 @@ import { isStillThere, type TicketMatch } from './matching'
 /** Each list has one item per ticket in a row. */
 interface TicketComparison {
   matches: readonly (TicketMatch | undefined)[]
-  /** The file has a different place, price or barcode from the venue. */
+  /** Whether the file and the venue disagree on the place, price or barcode. */
   isOther: readonly boolean[]
   /** Like `isOther`, but also true if the paid status differs. */
   differs: readonly boolean[]
@@ -13,7 +13,7 @@ interface TicketComparison {
   isAmended: boolean
 }
 
-/** The fate of a valid row that changes no ticket, because the venue already has it or has since changed its order. */
+/** The outcome for a valid row that changes no ticket, because the venue already has its tickets or has since changed the order. */
 export function fateWithoutChange(
   { order, state }: ImportEntry<'tickets'>,
   { matches, isOther, differs, isAmended }: TicketComparison,

@@ -28,7 +28,10 @@ function venuePrices(
 
 const totalOf = (prices: TicketPrices) => sum(prices.map(price => price ?? Number.NaN))
 
-/** Splits an order's total across a row's tickets, by their previous prices or the venue's if either set adds up to it. */
+/**
+ * Splits an order's total across a row's tickets. Uses their previous prices or the venue's prices, if either set adds up
+ * to the total.
+ */
 function sharesOfOrder(
   state: ReplicaState,
   entry: SaleToPrice,
@@ -46,8 +49,8 @@ function sharesOfOrder(
 }
 
 /**
- * Fills in the prices that a row leaves unspecified. A total is split as in an earlier file, or else by the venue's
- * prices, provided that they add up to it.
+ * Fills in the prices that a row leaves unspecified. A total is split using an earlier file's prices or else the venue's,
+ * provided that they add up to the total.
  * @param part the rows sent in the same batch
  */
 export function withPrices(

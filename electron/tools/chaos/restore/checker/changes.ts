@@ -5,10 +5,10 @@ import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
 import { isUpkeep, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn, worldAfter } from './reading'
 
-/** `recordless`: the change was recovered, but its audit record no longer fitted into its till's audit trail. */
+/** `recordless` means that the change was recovered, but its audit record no longer fitted into the till's audit trail. */
 type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'
 
-/** @returns a function that gives the fate, in this restore epoch, of an earlier revision that has an audit record */
+/** @returns a function that reports what became of an earlier audited revision in this restore epoch */
 export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   const world = worldAfter(steps)
   const textOf = ({ key, value }: HistoryWrite) => `${key} ${value}`

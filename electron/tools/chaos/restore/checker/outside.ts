@@ -2,10 +2,13 @@ import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/w
 import type { Age, ChaosMail, RestoreHistory } from '../history'
 import { openIn, type RestoredValue } from './reading'
 
-/** A killed till may not have written the changes from this final interval to disk. */
+/** Changes made within this time before a till is killed may not have reached its disk. */
 const journalLagMs = 1_000
 
-/** The keys of emails delivered twice, except those recorded only by the offline till, which no other till could know about. */
+/**
+ * The keys of emails that were delivered twice. Excludes emails that only the offline till had recorded, since no other
+ * till could know about them.
+ */
 export function mailedTwice({
   mails,
   leftAloneAt,

@@ -32,7 +32,8 @@ export function untilRecovered({ steps }: Age): HistoryStep[] {
 
 /**
  * The revisions of a restore epoch that the tills are certain to have, because an entire sale took place after the
- * observer saw them. For later revisions the response may have been lost, so only the attempt's outcome is reliable.
+ * observer saw those revisions. For later revisions, the response may have been lost, so only the attempt's outcome is
+ * reliable.
  */
 export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): HistoryStep[] {
   const lastSaleAt = attempts
@@ -44,6 +45,9 @@ export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): Histor
   return age.steps.filter(({ at }) => at < lastSaleAt)
 }
 
-/** Whether a key holds the tills' housekeeping data. Every other persistent key must be recovered, whatever its kind declares. */
+/**
+ * Whether a key holds the tills' housekeeping data. All other persistent keys must be recovered, regardless of how their
+ * kind is declared.
+ */
 export const isUpkeep = (key: string): boolean =>
   /^(era|handed|recovered|stamp|terminal):|^config:erased$/.test(key)

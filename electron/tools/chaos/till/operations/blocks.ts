@@ -8,7 +8,7 @@ import type { ChaosOperation } from './operation'
 
 const { eventId, hall } = venue
 const kinds = ['house', 'kill', 'press', 'companion'] as const
-/** The number of seats to search for blocks. Only the best seats are ever blocked. */
+/** How many seats to check when looking for blocks. Only the best seats are ever blocked. */
 const lookedAt = 400
 
 const rangeOf = (slot: number): SlotRange => ({ areaId: hall.areaId, first: slot, last: slot })

@@ -6,7 +6,7 @@ import type { ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 import { ordersFrom } from './steps'
 
-/** Customers from the few newest orders turn up at every door. A door that is offline has only older orders. */
+/** Customers from the last few orders turn up at every door. A door that is offline has only older orders. */
 async function crowdAt({ terminal }: ChaosWindow, list: DoorList): Promise<ListedOrder[]> {
   const newest = [...list.orders.keys()].at(-1) ?? ''
   const reading = ordersFrom(terminal, newest, 100).then(orders => {

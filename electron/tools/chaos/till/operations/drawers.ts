@@ -8,7 +8,7 @@ import type { ChaosOperation } from './operation'
 
 /** All tills choose from the same set of trays. */
 const trays = Array.from({ length: 30 }, (_, n) => n + 1)
-/** Tills close shifts on a shared tick, so that tills that picked the same shift race to close it. */
+/** All tills close shifts at the same instant, so that any tills that picked the same shift race to close it. */
 const beatMs = 400
 
 const stateAt = ({ terminal }: ChaosWindow) => terminal.drawers.state.state()
@@ -34,7 +34,7 @@ async function step(window: ChaosWindow, name: string, work: (operationId: strin
   await send()
 }
 
-/** Defines an operation on a shift, at any till, that satisfies `fits`. */
+/** Defines an operation on a shift that satisfies `fits`. The shift can be at any till. */
 const onShift = (
   name: string,
   weight: number,

@@ -88,7 +88,7 @@ export const moveOperations: readonly ChaosOperation[] = [
       const part = { pick: 'any', eventId: 'matinee', ticketType: 'floor', priceType: 'adult' } as const
       const hold = (count: number) =>
         terminal.selling.hold(terminal.seller, { ...ids, wanted: [{ ...part, count }] })
-      // Not checked: a group that cannot be held in full still opens a basket, which is then released.
+      // This is not checked, because a group that cannot be held in full still opens a basket, which is then released.
       const told = await recorder.attempt('hold a group', { does: 'nothing-checked' }, async () => {
         await hold(100)
         return hold(1 + random.below(100)).catch(async (error: unknown) => {

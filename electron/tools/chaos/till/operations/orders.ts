@@ -7,7 +7,7 @@ import { letGo, openBasket } from './baskets'
 import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder } from './steps'
 
-/** The reservations of all tills: the first till to collect a reservation gets it. */
+/** The reservations from all tills. Each goes to the first till that collects it. */
 const reserved = ({ terminal }: ChaosWindow) =>
   [...terminal.replica.state.reservations.keys()].map(key => key.slice('order:'.length))
 export const hasReserved = (window: ChaosWindow) => reserved(window).length > 0

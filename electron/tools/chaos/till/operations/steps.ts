@@ -9,7 +9,7 @@ export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines
 export const aSale = ({ sold, random }: ChaosWindow): ChaosSale =>
   random.pick(sold.filter(({ lines }) => lines.length > 0))
 
-/** The number of orders to search for a suitable one. */
+/** How many orders to check when looking for a suitable one. */
 const lookedAt = 12
 
 /** Reads the orders starting at this id. Returns none if the cluster is unreachable. */
@@ -24,7 +24,7 @@ export async function ordersFrom(
   return kvs.map(kv => keyspace.order.read(kv)).filter(order => order.status !== 'abandoned')
 }
 
-/** Picks an order, from any till, that was started just after one of this window's. This works because ids sort by time. */
+/** Picks an order from any till that was started just after one of this window's orders. This relies on ids sorting by time. */
 export async function recentOrder(
   { terminal, sold, random }: ChaosWindow,
   isWanted: (order: Order) => boolean,

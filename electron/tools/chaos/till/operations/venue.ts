@@ -42,7 +42,7 @@ export const venueOperations: readonly ChaosOperation[] = [
     run: window => cancel(window, 'cancel an event'),
   },
   {
-    // A terminal that asks to continue a cancellation takes it over.
+    // When a terminal asks to continue a cancellation, it takes over that cancellation.
     name: 'go on with a cancellation',
     weight: 0.5,
     can(window) {

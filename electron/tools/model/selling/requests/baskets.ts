@@ -73,7 +73,7 @@ export function drop(by: TerminalName, ...slots: number[]): ModelRequest {
   }
 }
 
-/** Moves the other terminal's basket to this one, through a supervisor's action or a recall. */
+/** Moves the other terminal's basket to this terminal, through a supervisor's action or a recall. */
 export function takeOver(by: TerminalName, from: string): ModelRequest {
   return {
     says: `${by} takes over basket ${from}`,

@@ -13,7 +13,7 @@ import {
   withTill,
 } from '../state'
 
-/** A person's one-time action at a terminal. `begin` sends its message if the state allows the action. */
+/** An action that a person performs once at a terminal. `begin` sends the action's message if the state allows it. */
 export interface ModelRequest {
   says: string
   begin(state: SellingModelState, keeps: SellingRuleFilter): SellingModelState | undefined

@@ -19,7 +19,7 @@ import { cellOf, PriceTable } from './price-table'
 
 const text = productionText.prices
 
-/** The prices of a run. Dates that have the same prices are changed together. */
+/** The prices for a run. Dates that have the same prices are changed together. */
 export function PricesCard({
   production,
   onChanged,
@@ -43,7 +43,7 @@ export function PricesCard({
       }),
     ),
   )
-  // The draft stores only edited prices, per date, because the groups may split before it is saved.
+  // The draft stores only the edited prices. It stores them per date, because the groups may split before it is saved.
   const { draft, set, forget } = useDraft<Partial<Record<string, string>>>(`prices ${productionId}`, {})
   const typed = Object.fromEntries(cells.map(({ name, amount }) => [name, draft[name] ?? amount]))
   const retype = (name: string, value: string) =>

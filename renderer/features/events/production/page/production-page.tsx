@@ -72,7 +72,7 @@ export function ProductionPage() {
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
   const [first, last] = [production?.dates[0], production?.dates.at(-1)]
-  // The last night may be a gala, so new dates copy one with the usual prices.
+  // The last night may be a gala, so new dates are copied from a date with the usual prices.
   const usual = production?.priceLists[0]?.eventIds.at(-1)
   const days = first && last ? [first, last].map(({ start }) => dayAndYear(start, timeZone)) : []
   return (

@@ -41,7 +41,7 @@ export function timesProblems(
   return Object.fromEntries(Object.entries(problems).filter(([, problem]) => problem))
 }
 
-/** Returns only the changed times, so that each date keeps its own doors time when the on-sale time changes. */
+/** Returns only the changed times, so that each date keeps its own door opening time when the on-sale time changes. */
 export const changedTimes = (
   seen: TypedTimes,
   { salesFrom, doors, closes }: TypedTimes,

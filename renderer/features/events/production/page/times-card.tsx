@@ -17,7 +17,7 @@ const text = productionText.times
 const { details } = eventsText
 const namedAtMost = 5
 
-/** Sets the sale's opening and closing times and the doors time for the whole run. */
+/** Sets when the sale opens and closes, and when the doors open, for the whole run. */
 export function TimesCard({ production, onChanged }: { production: Production; onChanged(): Promise<void> }) {
   const { productionId } = production
   const timeZone = useTimeZone()
@@ -27,7 +27,7 @@ export function TimesCard({ production, onChanged }: { production: Production; o
     typedTimesOf(dates, timeZone),
   )
   const [skipped, setSkipped] = useState<string[]>([])
-  /** True if every date rejected the times. The fields then keep their values, to show how they were parsed. */
+  /** True if the times were rejected for every date. The fields then keep their values, to show how they were parsed. */
   const isRefused = useRef(false)
   const { state, run } = useAction(async () => {
     const times = changedTimes(seen, draft, timeZone)

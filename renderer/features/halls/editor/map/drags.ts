@@ -28,11 +28,14 @@ export interface DragMap {
   /** The box that has a resize handle, if any. */
   resizable: BoundingBox | undefined
   showFrame(box: BoundingBox | undefined): void
-  /** Offsets the selection's image without editing the plan. After a drop, the offset remains until the new plan is painted. */
+  /**
+   * Offsets the image of the selection without editing the plan. After a drop, the offset remains until the new plan is
+   * painted.
+   */
   shift(by: Point, state: 'moving' | 'dropped' | 'cancelled'): void
 }
 
-/** The distances, in pixels, for grabbing a handle and for snapping a move into line. */
+/** The distances, in pixels, within which a handle can be grabbed and a move snaps into line. */
 const reachPx = { handle: 10, snap: 6 }
 
 /** Starts a drag that draws, resizes, moves or selects, depending on where it begins. A touch on empty space pans. */

@@ -4,7 +4,7 @@ import { type Section, stagesAmong } from '#shared/halls/venue'
 import { type GridIndex, gridIndexOf } from '../../../../seat-map/grid-index'
 import { planOf, rowOf, type SeatPlan } from '../../../../seat-plan/plan'
 
-/** A hall's plan in the form that the seat map draws. The map identifies seats by index, the hall by id. */
+/** A hall's plan in the form that the seat map draws. The map identifies seats by index, whereas the hall uses ids. */
 export interface DrawnPlan {
   hall: HallPlan
   plan: SeatPlan

@@ -24,9 +24,9 @@ export interface MapSelection {
 const lineReach = 0.6
 
 /**
- * Hit-tests a point for a seat, row letter, section name or shape. When seats are too small to click, hitting one picks
- * its section.
- * @param clicks a double click picks a seat's row, and a triple click its section
+ * Finds the seat, row letter, section name or shape at a point. When seats are too small to click, hitting one picks its
+ * section.
+ * @param clicks a double click picks a seat's row, and a triple click picks its section
  */
 export function pick(
   drawn: DrawnPlan,

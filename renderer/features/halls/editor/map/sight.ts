@@ -3,7 +3,7 @@ import { type BoundingBox, cornersOf, isWithin, middleOf, pointsOf } from '#shar
 import { centred, framing, grown, type Size, toScreen } from '../../../../seat-map/camera'
 import type { MapViewport } from '../../../../seat-map/map-view'
 
-/** In pixels. An object counts as out of view if it is within `edge` of an edge or smaller than `least`. */
+/** An object counts as out of view if it is within `edge` pixels of an edge or smaller than `least` pixels. */
 const sight = { edge: 16, least: 7 }
 
 /** Moves the camera as little as needed to show `box`. */

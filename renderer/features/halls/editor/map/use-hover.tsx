@@ -6,7 +6,7 @@ import { SeatTip } from '../../../../seat-map/seat-tip'
 import type { DrawnPlan } from './drawn-plan'
 import { wordsOf } from './seat-words'
 
-/** The pointer picks the nearest seat within this distance: in pitches, or in pixels when seats are small. */
+/** The pointer picks the nearest seat within this distance. It is measured in pitches, or in pixels when seats are small. */
 const reach = { pitches: 0.62, pixels: 3 }
 
 /** The seat under a point of the plan. */

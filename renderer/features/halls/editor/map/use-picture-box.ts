@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { BoundingBox } from '#shared/halls/edits/geometry'
 import type { HallPlan } from '#shared/halls/plan'
 
-/** The background image's position on the plan. Its height is known once the browser has loaded it. */
+/** The background image's position on the plan. Its height is known once the browser has loaded the image. */
 export function usePictureBox(picture: HallPlan['picture']): BoundingBox | undefined {
   const [proportion, setProportion] = useState<number>()
   const dataUrl = picture?.dataUrl

@@ -7,7 +7,10 @@ import type { Editor } from '../use-editor'
 import type { DragMap } from './drags'
 import { zoneDrawing } from './drawing'
 
-/** Paints the selected seats on a separate canvas. Dragging only offsets it, so thousands of seats cost no more than one. */
+/**
+ * Paints the selected seats on a separate canvas. A drag only offsets that canvas, so moving thousands of seats is as
+ * fast as moving one.
+ */
 export function useSelectionLayer(
   { drawn, seats }: Editor,
   picture: SeatMapModel | undefined,

@@ -11,7 +11,7 @@ import { CommandLine, EditField, Group, Lines, Pair } from './controls'
 
 const text = editorText.section
 
-/** Shows the selected seats' section, and lets the user move them to another. */
+/** Shows the selected seats' section, and lets the user move them to another section. */
 export function SectionTab({ editor }: { editor: Editor }) {
   const { plan, selection, seats, edit } = editor
   const section = common(seats, found => found.section)

@@ -13,7 +13,10 @@ const leastWidth = 36
 
 export const thePicture = selectionOf([], [pictureId])
 
-/** Sets an image as the plan's background, or reports why it cannot. `latest` returns the editor once the file has been read. */
+/**
+ * Sets an image as the plan's background, or reports why that failed. `latest` returns the current editor after the file
+ * has been read.
+ */
 export async function layUnder(latest: () => Editor, file: File): Promise<void> {
   const dataUrl = file.size > fileBytesAtMost ? undefined : await scaledDown(file).catch(() => undefined)
   const { plan, drawn, edit, say } = latest()

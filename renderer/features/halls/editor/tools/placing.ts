@@ -36,7 +36,7 @@ function freeSpot({ drawn, seats, options }: Editor, tool: EditorTool): Point {
   return { x: middle.x, y: bounds.bottom + gap - box.top }
 }
 
-/** Changes the tool's options. If the tool was positioned by keyboard, it moves to a spot that is empty with the new options. */
+/** Changes the tool's options. If the tool was positioned by keyboard, moves it to an empty spot that fits the new options. */
 export function setToolOptions(editor: Editor, changed: Partial<Editor['options']>): void {
   const { placing } = editor
   editor.setOptions(changed)

@@ -54,7 +54,7 @@ export type EditorTool = keyof typeof toolKeys
 /** These tools share one toolbar button. */
 export const objectTools: readonly EditorTool[] = ['pillar', 'desk', 'caption']
 
-/** A tool positioned on the plan at `at`. `from` is set if it was dragged there. */
+/** A tool positioned on the plan at `at`. If it was dragged there, `from` is where the drag started. */
 export interface Placing {
   tool: EditorTool
   at: Point
@@ -191,7 +191,7 @@ function seated(plan: HallPlan, seating: NewSeatLayout, options: ToolOptions): S
   return { rows, outline: table ?? [], draw }
 }
 
-/** The section for a new table: `near` if it has tables, otherwise the last section that does. */
+/** The section for a new table: `near` if it has tables, otherwise the last section that has any. */
 const withTables = ({ sections }: HallPlan, near: PlanSection | undefined) =>
   [...sections, near].findLast(section => section?.rows.some(row => row.isTable))
 

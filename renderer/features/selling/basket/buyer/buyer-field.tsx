@@ -11,7 +11,7 @@ import { TicketLanguage } from '../ticket-language'
 
 const BuyerSearch = loadedBeside('BuyerSearch', () => import('./buyer-search'))
 
-/** The basket's buyer, found by typing or newly created. A walk-up sale needs no buyer. */
+/** The field for finding or creating the basket's buyer. A walk-up sale needs no buyer. */
 export function BuyerField() {
   const buyer = useTill(state => state.buyer)
   const isOpen = useBasketTool(state => state.tool === 'buyer')

@@ -20,7 +20,10 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const [isNew, setNew] = useState(false)
-  /** The search text at an early Enter. That Enter is applied when the results arrive, unless the text has changed. */
+  /**
+   * The search text when Enter was pressed before the results arrived. Enter takes effect once they arrive, unless the
+   * text has changed.
+   */
   const [enteredFor, setEnteredFor] = useState<string>()
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)

@@ -53,7 +53,7 @@ export function NewCustomerForm(props: { name: string; onMade(customer: BuyerNam
   function submit(event: FormEvent) {
     event.preventDefault()
     setChecked(true)
-    // Type-ahead must not answer the duplicate warning before the cashier has seen it.
+    // Buffered keystrokes must not answer the duplicate warning before the cashier has seen it.
     if (isNamed && isAddress && isPhoneOrEmpty(phone))
       void keysWaitForForm(run().then(isDone => isDone && !isHeldUp.current))
   }

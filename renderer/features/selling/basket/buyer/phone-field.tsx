@@ -4,7 +4,7 @@ import { buyerText } from '../../../../ui/text'
 
 export const isPhoneOrEmpty = (typed: string) => typed.trim() === '' || phoneNumber.safeParse(typed).success
 
-/** An optional telephone number. `checked`: the user has tried to submit the form. */
+/** An optional telephone number field. `checked` is true once the user has tried to submit the form. */
 export function PhoneField({
   checked,
   ...field

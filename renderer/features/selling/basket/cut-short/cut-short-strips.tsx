@@ -12,15 +12,15 @@ import { cutShortText as text } from '../../../../ui/text'
 import { tellingOf } from './telling'
 
 /**
- * The sales and steps that were interrupted when this till stopped. They stay until a cashier at any window dismisses
- * them or serves the next customer.
- * @param isBrief the next customer's tickets need the room
+ * Shows the sales and steps that were interrupted when this till stopped. They stay on screen until a cashier at any
+ * window dismisses them or serves the next customer.
+ * @param isBrief whether the space is needed for the next customer's tickets
  */
 export function CutShortStrips({ isBrief }: { isBrief: boolean }) {
   const cutShort = useBaskets(state => state.cutShort)
   if (cutShort.length === 0) return null
   return (
-    // Limit the height, so that there is room to sell however many strips there are.
+    // Limit the height, so that there is still room to sell no matter how many strips there are.
     <div className={classes('shrink-0 overflow-y-auto', isBrief ? 'max-h-36' : 'max-h-2/5')}>
       {cutShort.map(one => (
         <Strip key={one.id} cutShort={one} isBrief={isBrief} />

@@ -14,7 +14,7 @@ export interface InterruptedSaleText {
   notes: string[]
 }
 
-/** Works out which money the customer is owed after an interrupted sale or step, and what else to do. */
+/** Works out how much the customer is owed after an interrupted sale or step, and what else the cashier has to do. */
 export function tellingOf(
   { id, orderId, isDone, deal: saleSummary }: Pick<CutShort, 'id' | 'orderId' | 'isDone' | 'deal'>,
   timeZone: string,

@@ -25,7 +25,7 @@ const seeded = 'electron/tools/testing/seed-each-test.ts'
 /** Small files that take a long time. On a fresh checkout, vitest would run the largest files first and these last. */
 const slow = /(cluster-went-back|released-folders|packed)\.\w+\.test\.ts$/
 
-/** Runs the slow files first, so that one worker is not left finishing one while the others are idle. */
+/** Runs the slow files first, so that no worker is still busy with a slow file while the others are idle. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification) => (slow.test(moduleId) ? 0 : 1)
@@ -52,7 +52,7 @@ const withEtcd = (name: string, groupOrder: number, include = [named(name)], exc
   },
 })
 
-/** A test file's suffix or folder decides its project. resources/start/tiers.mjs says when each project runs. */
+/** A test file's suffix or folder determines its project. resources/start/tiers.mjs defines when each project runs. */
 export default defineConfig({
   test: {
     sequence: { sequencer: SlowestFirst },
@@ -60,7 +60,7 @@ export default defineConfig({
     // Each run would otherwise compile the whole application again.
     experimental: { fsModuleCache: true },
     projects: [
-      // `npm test` runs these three. `unit` needs only Node.
+      // `npm test` runs these three projects. `unit` needs only Node.
       {
         test: {
           name: 'unit',
@@ -77,9 +77,9 @@ export default defineConfig({
       { test: { name: 'alone', include: [named('alone')], setupFiles: seeded, testTimeout: 30_000 } },
       withEtcd('engine', 1, engine),
 
-      // `npm run test:long` runs these five.
+      // `npm run test:long` runs these five projects.
       withEtcd('etcd', 1, [named('etcd')], engine),
-      // Several nodes, killed processes, sweeps and mail servers.
+      // Tests that involve several nodes, killed processes, sweeps or mail servers.
       withEtcd('long', 2),
       // Chaos tests run alone, because they get too little done on a busy machine.
       {
@@ -92,7 +92,7 @@ export default defineConfig({
           hookTimeout: 60_000,
         },
       },
-      // These build the application, then start that build.
+      // These tests build the application, then start that build.
       {
         test: {
           name: 'built',
@@ -105,7 +105,7 @@ export default defineConfig({
           hookTimeout: 180_000,
         },
       },
-      // These start the Windows package under Wine (electron/tools/testing/wine).
+      // These tests start the Windows package under Wine (electron/tools/testing/wine).
       {
         test: {
           name: 'wine',
@@ -120,7 +120,7 @@ export default defineConfig({
         },
       },
 
-      // `npm run soak` runs this one, and all the others with a fresh seed.
+      // `npm run soak` runs this project, and also runs all the others with a fresh seed.
       withEtcd('soak', 6),
     ],
   },

@@ -261,7 +261,9 @@ test(
     await page.keyboard.press('F1')
     await expect.poll(() => counter.seatsHeld()).toHaveLength(1)
     await expect(line).toBeHidden()
-    await counter.empty()
+    // `empty()` may press Escape twice on a busy computer, which would dismiss the notice.
+    await page.keyboard.press('Escape')
+    await expect(counter.basket).toContainText('The basket is empty')
     await counter.notice.getByRole('button', { name: 'Dismiss' }).click()
 
     const address = page.url()

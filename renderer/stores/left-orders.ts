@@ -7,7 +7,7 @@ import { followStates } from './follow-states'
 /** The orders that the kiosks have referred to the counter. */
 export const useLeftOrders = create<{ orders: LeftOrder[] }>(() => ({ orders: [] }))
 
-/** @returns a function that stops following */
+/** @returns a function that unsubscribes */
 export const followLeftOrders = (): (() => void) =>
   allOf([
     followStates(signal => terminal.audienceDesk.left(undefined, { signal }), useLeftOrders.setState),

@@ -8,7 +8,7 @@ const pauseMs = 200
 
 /**
  * Looks for possible duplicates of the customer being entered.
- * @returns the latest matches, and `areAllShown`, which searches again. A form saves only if that finds no new match
+ * @returns the latest matches and `areAllShown`, which repeats the search. A form saves only if no new match is found.
  */
 export function useLikelyDoubles({ name, email, phone }: Record<'name' | 'email' | 'phone', string>) {
   const [doubles, setDoubles] = useState<readonly BuyerName[]>([])

@@ -4,7 +4,7 @@ import { terminal } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { followStates } from './follow-states'
 
-/** A live list of an order's emails. Undefined until loaded, and in training mode, which sends none. */
+/** A live list of an order's emails. Undefined until loaded, and always in training mode, where no email is sent. */
 export function useOrderMail(orderId: string): MailList | undefined {
   const [list, setList] = useState<MailList>()
   useEffect(() => {

@@ -8,7 +8,7 @@ import { followStates } from './follow-states'
 /** The signed-in user's notifications. */
 export const useInbox = create<Inbox>(() => ({ notifications: [] }))
 
-/** @returns a function that stops following, and empties the store. */
+/** @returns a function that unsubscribes and empties the store */
 export function followInbox(language: Language): () => void {
   const stop = followStates(
     signal => terminal.notifications.inbox({ language }, { signal }),
@@ -25,7 +25,7 @@ export async function markRead(notifications: readonly Notification[]): Promise<
   try {
     await terminal.notifications.markRead({ notificationIds })
   } catch (failure) {
-    // The notifications stay unread, which is visible in the list.
+    // The notifications stay unread, so the user can see the failure in the list.
     if (!isCallFailure(failure)) throw failure
   }
 }

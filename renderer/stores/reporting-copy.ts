@@ -3,7 +3,7 @@ import type { WarehouseState } from '#shared/reports/contract'
 import { terminal } from '../transport'
 import { followStates } from './follow-states'
 
-/** The state of this terminal's reporting copy. Followed while reports are shown; the first request opens the copy. */
+/** The state of this terminal's reporting copy, updated while reports are shown. The first request opens the copy. */
 export const useReportingCopy = create<WarehouseState>(() => ({ phase: 'opening' }))
 
 export function followReportingCopy(): () => void {

@@ -35,7 +35,7 @@ function followForUser(feedsFor: FeedsFor) {
   })
 }
 
-/** `welcome` has no feed, so it is fetched again when the status indicates a change. */
+/** `welcome` has no feed, so it is fetched again whenever the terminal's status indicates a change. */
 function followWelcome() {
   let attempt = new AbortController()
   const refresh = () => {

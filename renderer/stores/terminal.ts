@@ -13,10 +13,10 @@ export interface TerminalState {
 
 export const useTerminal = create<TerminalState>(() => ({ status: undefined, welcome: undefined }))
 
-/** The venue's IANA time zone, used for all displayed dates and times. Falls back to the computer's zone until it is known. */
+/** The venue's IANA time zone, for all displayed dates and times. Until it is known, the computer's zone is used. */
 export const useTimeZone = (): string => useTerminal(state => state.welcome?.timeZone ?? ownTimeZone)
 
-/** The venue's time zone, outside React. */
+/** The venue's time zone, for use outside React. */
 export const timeZoneNow = (): string => useTerminal.getState().welcome?.timeZone ?? ownTimeZone
 
 const ownTimeZone = Intl.DateTimeFormat().resolvedOptions().timeZone
@@ -35,10 +35,10 @@ export async function refreshWelcome(): Promise<void> {
   useTerminal.setState({ welcome: await terminal.system.welcome() })
 }
 
-/** Short, because it delays the sign-in screen on every start-up. */
+/** The delay is short because it holds up the sign-in screen on every start-up. */
 const retryMs = 80
 
-/** Retries while the terminal is starting. Gives up when disconnected: the next connection fetches it again. */
+/** Retries while the terminal is starting. Gives up when disconnected, because reconnecting fetches `welcome` again. */
 export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     try {
@@ -53,6 +53,6 @@ export async function refreshWelcomeUntilKnown(signal: AbortSignal): Promise<voi
   }
 }
 
-/** Rounds an amount by this venue's rule for cash payments and refunds. */
+/** Rounds an amount according to this venue's rule for cash payments and refunds. */
 export const inCash = (minor: number, currency = ''): number =>
   inCoins(minor, coinOf(currency, useTerminal.getState().welcome?.charges ?? {}))

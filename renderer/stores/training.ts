@@ -8,7 +8,10 @@ import { resumeSession, sessionToken } from './session'
 /** `isOver`: this page's training session no longer exists on the till, for example after a restart. */
 export const useTraining = create(() => ({ isOver: false }))
 
-/** The first calls on each connection in training mode. No other call gets through until the page has joined the session. */
+/**
+ * Makes the first calls on each connection in training mode. Other calls get through only after the page has joined the
+ * session.
+ */
 export async function joinTraining(client: TerminalClient, trainingId: string): Promise<void> {
   try {
     await client.training.join({ trainingId, token: sessionToken() ?? '' })

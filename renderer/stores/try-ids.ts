@@ -1,6 +1,6 @@
 import { newId } from '#shared/base/ids'
 
-/** A retry of the same request reuses its id, so it is never carried out twice. A different request gets a new id. */
+/** Generates request ids. A retry reuses its id, so the request is never carried out twice. A different request gets a new id. */
 export function createTryIds() {
   let last: { asked: string; id: string } | undefined
   const ids = {

@@ -3,7 +3,7 @@ import type { UnreadableValue } from '#shared/cluster/keyspace-contract'
 import { terminal } from '../transport'
 import { followInto } from './follow-states'
 
-/** The values in the cluster that could not be read. Followed for admins only. */
+/** The values in the cluster that could not be read. Only admins subscribe to them. */
 export interface UnreadableState {
   known: boolean
   values: readonly UnreadableValue[]

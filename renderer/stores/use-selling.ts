@@ -3,7 +3,10 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
 import { useTerminal } from './terminal'
 
-/** Whether this till can sell now. If not, includes the reason and, if known, since when (an instant or epoch milliseconds). */
+/**
+ * Whether this till can sell now. If it cannot, the status gives the reason and, if known, the time when selling stopped
+ * (an instant or epoch milliseconds).
+ */
 export type SellingStatus =
   | { is: 'possible' }
   | { is: 'stopped' | 'starting' | 'not-connected'; since: string | number | undefined }
@@ -15,12 +18,12 @@ export function useSelling(): SellingStatus {
   return sellingOf(connection, status)
 }
 
-/** Whether selling is possible now, outside React. */
+/** Whether selling is possible now, for use outside React. */
 export function sellingNow(): SellingStatus {
   return sellingOf(useConnection.getState(), useTerminal.getState().status)
 }
 
-/** Calls `listener` each time that selling becomes possible again. */
+/** Calls `listener` whenever selling becomes possible again. */
 export function onSellingAgain(listener: () => void): void {
   let wasPossible = sellingNow().is === 'possible'
   const look = () => {
@@ -32,7 +35,7 @@ export function onSellingAgain(listener: () => void): void {
   useTerminal.subscribe(look)
 }
 
-/** A stale replica does not stop selling: the transaction checks every sale. During an election, a sale waits. */
+/** A stale replica does not stop selling, because every sale is checked in its transaction. During an election, sales wait. */
 function sellingOf(connection: ConnectionState, status: TerminalStatus | undefined): SellingStatus {
   if (connection.status === 'connecting') return { is: 'not-connected', since: connection.since }
   if (status && stoppedPhases.includes(status.phase))
@@ -40,7 +43,7 @@ function sellingOf(connection: ConnectionState, status: TerminalStatus | undefin
   return status?.phase === 'starting' ? { is: 'starting', since: status.since } : { is: 'possible' }
 }
 
-/** When this page was last in sync with the cluster; undefined while it is live. */
+/** The time when this page was last in sync with the cluster. Undefined while the page is live. */
 export function useStaleSince(): string | number | undefined {
   const connection = useConnection()
   const status = useTerminal(state => state.status)

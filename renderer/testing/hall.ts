@@ -32,7 +32,7 @@ export function hallSection({ sectionId, rows, at: [x, y], zone = 'A' }: HallSec
   }
 }
 
-/** `section` as an inventory area, with the occupancy of its slots (for `states`, see shared/selling/occupancy). */
+/** Converts `section` to an inventory area, including slot occupancy (for `states`, see shared/selling/occupancy). */
 export function hallArea(section: Section, states?: string): InventoryArea & { section: Section } {
   const capacity = section.rows.reduce((sum, row) => sum + row.seats.length, 0)
   return {

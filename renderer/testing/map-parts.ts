@@ -4,7 +4,7 @@ import { createBoard } from '../seat-map/occupancy/board'
 import { planOfInventory } from '../seat-plan/plan'
 import { withInventoryChange } from '../stores/inventory-change'
 
-/** Timings, in milliseconds, of map operations too short for a trace. Each runs in isolation in the page. */
+/** Timings, in milliseconds, of map operations that are too short to trace. Each runs in isolation in the page. */
 export interface MapParts {
   hitMs: number
   updateMs: number
@@ -33,7 +33,7 @@ export function measureParts(inventory: Inventory): MapParts {
     board.update({ ...view, areas: now.areas })
     found += board.takeChanged().length
   }
-  // Each call takes under a microsecond. Use the fastest round, which nothing interrupted.
+  // Each call takes under a microsecond. Use the fastest round, since that one ran without interruption.
   const each = (times: number, work: (n: number) => void) => {
     const rounds = Array.from({ length: 7 }, () => {
       const from = performance.now()

@@ -14,7 +14,7 @@ export interface MemoryTerminal {
   reachable: boolean
 }
 
-/** @param router procedures of the contract; those that a test does not need may be missing. */
+/** @param router the contract's procedures; a test can omit those it does not need */
 export function memoryTerminal(router: AnyRouter): MemoryTerminal {
   const handler = new RPCHandler(router)
   let farEnd: MessagePort | undefined

@@ -18,8 +18,8 @@ export interface ScriptedCall<S extends ScriptedStep = ScriptedStep> {
 }
 
 /**
- * A fake terminal whose calls the test answers. It tests the order of the page's calls, and what the page does while a
- * call is pending. The code behind the contract is tested on real etcd.
+ * A fake terminal whose calls are answered by the test. Use it to check the order of the page's calls, and what the page
+ * does while a call is pending. The code behind the contract is tested on real etcd.
  */
 export function scriptedSelling() {
   const calls: ScriptedCall[] = []
@@ -125,7 +125,7 @@ export function receiptOf(orderId: string, totalMinor: number, tenderedMinor: nu
   }
 }
 
-/** Adds `outcomes` to the options for one part of a till, built from the options' `orders` and the given `wait`. */
+/** Adds `outcomes` to the options for one part of a till. It is built from `options.orders` and the given `wait`. */
 export function withOutcomes<Options extends object>(
   options: Omit<Options, 'outcomes'>,
   wait = async (_ms: number) => {},

@@ -6,8 +6,8 @@ import { ForeignTerminal, type NoContext, type OpenLine, type TransportConnectio
 import { aborted, pause } from './waiting'
 
 /**
- * `since` is in epoch milliseconds. `before`: the page has been connected before. `isForeign`: the responding server is
- * not this page's terminal.
+ * `since` is in epoch milliseconds. `before` is true if the page has been connected before. `isForeign` is true if the
+ * responding server is not this page's terminal.
  */
 export type ConnectionState =
   | { status: 'connected' }
@@ -16,7 +16,7 @@ export type ConnectionState =
 const firstRetryMs = 200
 const longestRetryMs = 2_000
 
-/** Runs on a new line before other callers, for example to resume the session. If it rejects, the line is replaced. */
+/** Runs first on each new connection, for example to resume the session. If it rejects, the connection is replaced. */
 export type Greet = (client: TerminalClient) => Promise<void>
 
 /** A page's single connection. */
@@ -27,7 +27,10 @@ export interface TerminalConnection {
   close(): void
 }
 
-/** Once started, it reconnects whenever it breaks. `client` stays the same object, and only rejects with a `CallFailure`. */
+/**
+ * Creates a connection that, once started, reconnects automatically. `client` is always the same object, and its calls
+ * reject only with a `CallFailure`.
+ */
 export function createConnection(open: OpenLine): TerminalConnection {
   const connecting = (before: boolean): ConnectionState => ({
     status: 'connecting',

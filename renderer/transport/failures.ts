@@ -1,7 +1,7 @@
 import { ORPCError } from '@orpc/client'
 import { Refusal, type RefusalCode, refusals } from '#shared/contract/refusals'
 
-/** If the call was already `sent`, its outcome is unknown: it may have been carried out, or may still be. */
+/** If the call was already `sent`, its outcome is unknown: it may have been carried out or may still take effect. */
 export class Disconnected extends Error {
   override readonly name = 'Disconnected'
   constructor(
@@ -18,7 +18,7 @@ export class NotRead extends Disconnected {}
 export const asFailedRead = (failure: unknown): unknown =>
   failure instanceof Disconnected ? new NotRead(false, { cause: failure }) : failure
 
-/** The terminal returned an error that is not a refusal of the contract: a bug, described in the terminal's log. */
+/** The terminal returned an error that is not one of the contract's refusals. This is a bug; the terminal's log has the details. */
 export class TerminalFault extends Error {
   override readonly name = 'TerminalFault'
 }
@@ -30,15 +30,15 @@ export function isCallFailure(error: unknown): error is CallFailure {
   return error instanceof Refusal || error instanceof Disconnected || error instanceof TerminalFault
 }
 
-/** Whether `failure` proves that nothing was done. Otherwise the call may have been carried out, or may still be. */
+/** Whether `failure` proves that nothing was done. If not, the call may have been carried out or may still take effect. */
 export function isCertain(failure: unknown): boolean {
   if (failure instanceof Refusal) return failure.code !== 'OUTCOME_UNKNOWN'
   return failure instanceof Disconnected && !failure.sent
 }
 
 /**
- * Whether a basket may still open under its id after this failure. If the terminal itself got no answer from the
- * cluster, it never uses that id again, and a late write expires with its lease.
+ * Whether a basket might still be opened with the same id after this failure. If it was the cluster that did not answer,
+ * the terminal never uses that id again, and any late write expires with its lease.
  */
 export function mayStillOpen(failure: unknown): boolean {
   return failure instanceof Disconnected && failure.sent

@@ -32,7 +32,7 @@ const connection = createConnection(async () => {
   return open()
 })
 
-/** The terminal this page belongs to. Stays the same through every reconnection; rejects with a `CallFailure`. */
+/** The client for this page's terminal. It survives reconnections, and its calls reject with a `CallFailure`. */
 export const terminal: TerminalClient = connection.client
 
 /** A hook that returns the state of the connection to the terminal. */

@@ -6,12 +6,12 @@ export type NoContext = Record<never, never>
 /** A single underlying connection to the terminal, which lasts until it breaks. */
 export interface TransportConnection {
   readonly link: ClientLink<NoContext>
-  /** Aborts when the line has broken or was closed, before any call on it rejects for that reason. */
+  /** Aborts when the connection breaks or is closed. This always happens before the affected calls reject. */
   readonly broken: AbortSignal
   close(): void
 }
 
-/** Opens a line. Rejects if the terminal is unreachable, or with `ForeignTerminal` if another server answers. */
+/** Opens a connection. Rejects if the terminal is unreachable, and throws `ForeignTerminal` if another server answers. */
 export type OpenLine = () => Promise<TransportConnection>
 
 /** A different server answers at the address of this page's terminal. */

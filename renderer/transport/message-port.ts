@@ -5,7 +5,7 @@ import type { OpenLine, TransportConnection } from './line'
 export interface DesktopBridge {
   /** Requests a MessagePort, which arrives in a `ticketcd:port` message to the window. */
   requestPort(): void
-  /** The page as a PDF; undefined on failure, which the host has already reported to the user. */
+  /** Renders the page as a PDF. Returns undefined on failure, in which case the host has already told the user. */
   pageAsPdf(): Promise<Uint8Array<ArrayBuffer> | undefined>
   /** Shows the system's picker; undefined if the user cancels. */
   pickPath(request: { kind: 'folder' | 'file'; title: string; current: string }): Promise<string | undefined>
@@ -21,7 +21,7 @@ declare global {
 
 const answerWithinMs = 5_000
 
-/** Opens lines in the desktop host. Each is a MessagePort to the main process, requested through the preload script. */
+/** Opens connections in the desktop host. Each is a MessagePort to the main process, requested through the preload script. */
 export function overMessagePort(bridge: DesktopBridge): OpenLine {
   return () =>
     new Promise((resolve, reject) => {
@@ -41,10 +41,11 @@ export function overMessagePort(bridge: DesktopBridge): OpenLine {
     })
 }
 
-/** Creates a line over an existing port. */
+/** Creates a connection over an existing port. */
 export function lineOver(port: MessagePort): TransportConnection {
   const broken = new AbortController()
-  // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.
+  // Register this before the link's own listener, so that the link's rejections can be told apart from the terminal's
+  // errors.
   port.addEventListener('close', () => broken.abort())
   const link = new RPCLink({ port })
   port.start()

@@ -4,9 +4,9 @@ import { rpcAddress } from './page-key'
 import { overWebSocket } from './web-socket'
 
 /**
- * Opens lines to the browser host that shares this page's key. Each time, the host must prove that it has the key
- * before the page sends it. After a restart, the port may belong to another program, another till, or a newer build
- * with a different page.
+ * Opens connections to the browser host that shares this page's key. On each connection, the host must prove that it has
+ * the key before the page sends the key. After a restart, the port may belong to another program, another till, or a
+ * newer build with a different page.
  */
 export function toOwnHost(key: string): OpenLine {
   const openLine = overWebSocket(rpcAddress(key))
@@ -14,7 +14,7 @@ export function toOwnHost(key: string): OpenLine {
     const challenge = crypto.randomUUID()
     const headers = { [hostProof.challengeHeader]: challenge }
     const answer = await fetch('/', { headers, cache: 'no-store' })
-    // For example, while a new build is replacing the page's files.
+    // This can happen while a new build is replacing the page's files, for example.
     if (!answer.ok) throw new Error(`The terminal answered with ${answer.status}`)
     if (answer.headers.get(hostProof.proofHeader) !== (await proofOf(key, challenge)))
       throw new ForeignTerminal()

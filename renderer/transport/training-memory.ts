@@ -18,8 +18,8 @@ export function reloadInto(wanted: string | undefined): void {
 }
 
 /**
- * Stashes the window's stored state for real sales on entering training mode, and restores it over the training state on
- * leaving. Call this before anything reads the storage.
+ * On entering training mode, sets aside the window's stored state for real sales. On leaving, restores that state in
+ * place of the training state. Call this before anything reads the storage.
  */
 export function changeMemory(memory: TrainingStorage): void {
   const aside = memory.getItem(asideName)

@@ -17,7 +17,7 @@ export interface RetryOptions {
   onNoAnswer?: (nextTryAt: number, failure: unknown) => void
 }
 
-/** Retries `ask` until it resolves. It suits queries whose answer is always definitive, but whose failure reveals nothing. */
+/** Retries `ask` until it resolves. Use it for queries where any answer is definitive but a failure reveals nothing. */
 export async function untilAnswered<T>(
   ask: () => Promise<T>,
   { now, wait, onTry, onNoAnswer }: RetryOptions,

@@ -1,7 +1,7 @@
 import { RPCLink } from '@orpc/client/websocket'
 import type { OpenLine } from './line'
 
-/** Opens lines to the browser host. Each is a WebSocket to `url`, which includes the token. */
+/** Opens connections to the browser host. Each is a WebSocket to `url`, which includes the token. */
 export function overWebSocket(url: string): OpenLine {
   return () =>
     new Promise((resolve, reject) => {
@@ -9,7 +9,8 @@ export function overWebSocket(url: string): OpenLine {
       // Array buffers are read synchronously, so frames stay in order.
       socket.binaryType = 'arraybuffer'
       const broken = new AbortController()
-      // Registered before the link's listener, to distinguish calls that the link rejects from the terminal's errors.
+      // Register this before the link's own listener, so that the link's rejections can be told apart from the terminal's
+      // errors.
       socket.addEventListener('close', () => {
         broken.abort()
         reject(new Error('The terminal did not take the connection'))

@@ -7,7 +7,7 @@ export interface AccountFieldsProps {
   draft: AccountDraft
   problems: Partial<AccountDraft>
   onDraft(part: Partial<AccountDraft>): void
-  /** The user is creating their own account, so the browser may offer autofill. */
+  /** Whether the user is creating their own account, in which case browser autofill is allowed. */
   isOwn: boolean
   nameRef?: Ref<HTMLInputElement>
   /** Extra fields, shown before the password. */

@@ -12,7 +12,7 @@ export interface AccountDraft {
 const { shape } = newUser
 const { problems: say } = accountText
 
-/** The draft's problems, by field. A form's fields have these names, so that `focusProblem` finds them. */
+/** The draft's problems, keyed by field name. A form uses the same names, so that `focusProblem` can find the fields. */
 export function accountProblems({ name, username, password }: AccountDraft): Partial<AccountDraft> {
   const found = {
     name: isBlank(name) ? say.nameMissing : textProblem(shape.name, name, say),
@@ -28,5 +28,5 @@ export function passwordProblem(password: string): string | undefined {
   return password.length < (shape.password.minLength ?? 0) ? say.passwordShort : say.passwordLong
 }
 
-/** Whether a text is invisible: only spaces, and formatting or control characters. */
+/** Whether `text` is invisible, meaning that it contains only spaces, formatting characters or control characters. */
 const isBlank = (text: string) => /^[\s\p{Cf}\p{Cc}]*$/u.test(text)

@@ -16,7 +16,7 @@ interface ApprovalInputs {
 export function ApprovalFields(props: {
   /** Undefined while loading. */
   approvers: readonly Approver[] | undefined
-  /** Whether the cashier may proceed without approval. If so, the list ends with `nobody`. */
+  /** Whether the cashier is allowed to proceed without approval. If so, the list ends with `nobody`. */
   mayBeAlone?: boolean | undefined
   /** The form already has its own field for the reason. */
   hasReason?: boolean

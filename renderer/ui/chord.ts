@@ -11,8 +11,8 @@ type NamedKey =
   | ('Enter' | 'Escape' | 'Backspace' | 'Delete')
 
 /**
- * A valid keyboard shortcut. Plain letters are excluded: they start a search, so that typing a name outside a field
- * changes nothing. Ctrl+Alt is AltGr, and Alt+Shift switches the keyboard language.
+ * A valid keyboard shortcut. Plain letters are excluded because they start a search; this way, typing a name outside a
+ * field changes nothing. Ctrl+Alt is AltGr, and Alt+Shift switches the keyboard language.
  */
 export type Chord =
   | `Alt+${AltLetter | 'PageUp' | 'PageDown'}`

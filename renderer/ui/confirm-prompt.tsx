@@ -15,7 +15,7 @@ const usePrompt = create<{
 }>(() => ({}))
 const forget = () => usePrompt.setState({ prompt: undefined })
 
-/** The prompts that have a dedicated `ConfirmPrompt` on the page. No other instance shows them. */
+/** The prompts that have a dedicated `ConfirmPrompt` on the page. Other `ConfirmPrompt` instances do not show them. */
 const placed = new Set<string>()
 
 /** Whether a prompt is open and `key` confirms it. */
@@ -36,8 +36,8 @@ export function confirmIfNeeded(
 }
 
 /**
- * Shows the confirmation prompt in a form. Enter does not answer it, and any other input dismisses it.
- * @param only the one question to show, on a page with several instances
+ * Shows the confirmation prompt in a form. Enter does not answer the prompt, and any other input dismisses it.
+ * @param only restricts this instance to one question, for pages with several instances
  */
 export function ConfirmPrompt({
   answers = commonText.doubt,

@@ -5,7 +5,7 @@ import { commonText } from './text'
 
 const shownMs = 1_500
 
-/** Copies `text`. Shows success briefly, and failure until the next attempt. */
+/** A button that copies `text`. Success is shown briefly; a failure is shown until the next attempt. */
 export function CopyButton({ text, label, done }: { text: string; label: string; done: string }) {
   const [outcome, setOutcome] = useState<'copied' | 'refused'>()
   useEffect(() => {

@@ -8,7 +8,7 @@ const options = currencyCodes.map(code => ({
   label: `${code} · ${names.of(code) ?? code}`,
 }))
 
-/** Chooses a currency by its code; typing the code finds it. */
+/** A currency selector. The user can type a currency code to find it. */
 export function CurrencySelect(props: {
   label: string
   value: string

@@ -28,8 +28,8 @@ interface DateTimeFieldProps extends TextFieldProps {
 }
 
 /**
- * A date and time in the venue's time zone (`2026-11-20T19:30`); `instantAt` parses the value. Invalid text is passed on
- * as typed, and `momentProblem` reports it.
+ * A field for a date and time in the venue's time zone (`2026-11-20T19:30`). Use `instantAt` to parse the value. Invalid
+ * text is passed on as typed, and `momentProblem` reports it.
  */
 export function DateTimeField({
   timeZone,
@@ -85,7 +85,7 @@ export function DateTimeField({
   )
 }
 
-/** `Europe/Dublin` as `Dublin`. */
+/** Shortens `Europe/Dublin` to `Dublin`. */
 export function zoneName(timeZone: string): string {
   return timeZone.slice(timeZone.lastIndexOf('/') + 1).replaceAll('_', ' ')
 }

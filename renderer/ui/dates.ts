@@ -73,7 +73,7 @@ export function daysBetween(from: string | number, to: string | number, timeZone
   return Math.round((Date.parse(dayKey(to, timeZone)) - Date.parse(dayKey(from, timeZone))) / 86_400_000)
 }
 
-/** `Today`, `Tomorrow`, `Sunday` within a week, else `Fri 4 Dec`. */
+/** `Today`, `Tomorrow`, a weekday such as `Sunday` for dates within a week, and otherwise `Fri 4 Dec`. */
 export function dayName(instant: string | number, now: number, timeZone: string): string {
   const days = daysBetween(now, instant, timeZone)
   if (days === 0) return commonText.today

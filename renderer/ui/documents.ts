@@ -13,7 +13,7 @@ export interface MadeDocument {
   base64: string
 }
 
-/** How long the object URL is kept. By then a viewer has long since loaded the document. */
+/** How long the object URL is kept. This is far longer than a viewer needs to load the document. */
 const keptMs = 10 * 60_000
 
 /**

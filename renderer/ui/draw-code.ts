@@ -1,4 +1,4 @@
-/** Omits characters that are confused when heard or read: 0 and O; 1, I and L; 5 and S; 8 and B; 2 and Z; M and N. */
+/** Omits characters that are easily confused when heard or read: 0 and O; 1, I and L; 5 and S; 8 and B; 2 and Z; M and N. */
 const alphabet = 'ACDEFGHJKPQRTUVWXY34679'
 const groupOf = 4
 

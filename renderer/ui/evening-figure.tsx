@@ -19,7 +19,7 @@ const dueRows = new Set<string>()
 /** Whether the row that links to this path is currently amber. */
 export const isRowDue = (path: string): boolean => dueRows.has(path)
 
-/** A topic's summary figure for a performance on the Front of house screen. */
+/** On the Front of house screen, the figure that summarises one topic for a performance. */
 export function EveningFigure({ value, isDue, children }: EveningFigureProps) {
   const row = use(EveningRow)
   useLayoutEffect(() => {

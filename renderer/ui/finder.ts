@@ -13,7 +13,7 @@ export interface SearchResult {
   onOpened?(): void
 }
 
-/** Searches for one kind of item. The shell queries the finders of all screens that the user may open. */
+/** Searches for one kind of item. The shell queries the finder of every screen that the user has access to. */
 export interface Finder {
   /** The heading above its results: `Orders`. */
   heading: string
@@ -23,7 +23,7 @@ export interface Finder {
   find(text: string, signal: AbortSignal): Promise<readonly SearchResult[]>
 }
 
-/** Enough results of one kind to choose from; typing more narrows the search. */
+/** The maximum number of results of one kind. This is enough to choose from, and typing more narrows the search. */
 export const mostOfAKind = 6
 
 /** Sends one request per search text, however many finders share the response. */

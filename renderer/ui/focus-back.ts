@@ -4,7 +4,10 @@ const isOverScreen = (target: EventTarget | null) =>
 
 let left: HTMLElement | undefined
 
-/** Remembers the field, row or seat map that loses the focus to a menu or a dialog, but not the button that opened it. */
+/**
+ * Remembers the field, row or seat map that lost the focus to a menu or dialog. The button that opened the menu or dialog
+ * is not remembered.
+ */
 export function noteFocusLeft({ target, relatedTarget }: FocusEvent): void {
   if (isOverScreen(target)) return
   const isWork = target instanceof HTMLElement && !target.matches('button:hover')
@@ -12,8 +15,9 @@ export function noteFocusLeft({ target, relatedTarget }: FocusEvent): void {
 }
 
 /**
- * The `finalFocus` of menus and dialogs. Restores the earlier focus, so that Enter does what it did before they opened;
- * by default, the library would focus the last menu's button. A form that has since taken the focus keeps it.
+ * The `finalFocus` handler for menus and dialogs. Restores the earlier focus, so that Enter does what it did before they
+ * opened. By default, the library would focus the last menu's button. If a form has taken the focus in the meantime, the
+ * focus stays there.
  */
 export function giveFocusBack(): false {
   queueMicrotask(() => {

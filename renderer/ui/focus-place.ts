@@ -1,6 +1,9 @@
 /**
- * Where the focus is: in a `text` field, where keys type text; on a `control`, which handles Enter and the arrow keys; on
- * the `page` in general; or `apart`, in a dialog or menu that captures all keys.
+ * Where the focus is:
+ * - `text`: in a field, where keys enter text;
+ * - `control`: on a control that handles Enter and the arrow keys;
+ * - `page`: on the page in general;
+ * - `apart`: in a dialog or menu that captures all keys.
  */
 export type FocusPlace = 'page' | 'control' | 'text' | 'apart'
 

@@ -31,7 +31,7 @@ export function pressedAt(event: KeyboardEvent): number {
 
 const modifiers = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock', 'Dead'])
 
-/** Whether the key only modifies the next key. */
+/** Whether this key is only a modifier for the next key press. */
 export const isModifier = (event: KeyboardEvent): boolean => modifiers.has(event.key) || event.isComposing
 
 /** Registers `hear` for every key, at its place in `order`. Returns a function that removes it. */
@@ -46,22 +46,22 @@ export function hearKeys(as: KeyListener, hear: HearKey): () => void {
 
 const withdrawn = new WeakSet<Event>()
 
-/** Marks these keys as scanner input, so that listeners that queued them do not replay them. */
+/** Marks these keys as scanner input, so that they are not replayed by any listener that has queued them. */
 export function withdraw(events: readonly KeyboardEvent[]): void {
   for (const event of events) withdrawn.add(event)
   forgetKeys()
 }
 
 /**
- * Replays a key that `by` had taken, at the current focus: the listeners after `by` get it, and then the screen. The
- * browser's default action is emulated.
+ * Replays a key that the listener `by` intercepted. The key goes to the later listeners and then to the focused element.
+ * The browser's default action is emulated.
  */
 export function pressAgain(event: KeyboardEvent, by: KeyListener): void {
   if (withdrawn.has(event)) return
   const again = new KeyboardEvent('keydown', event)
   firstPress.set(again, event)
   heardBy.set(again, order.indexOf(by) + 1)
-  // Looked up twice: a listener may move the focus to the field that the key belongs in.
+  // Look up the focus twice, because a listener may move it to the field that should receive the key.
   const focused = () => document.activeElement ?? document.body
   if (focused().dispatchEvent(again)) actAsBrowser(again, focused())
 }
@@ -74,7 +74,7 @@ function actAsBrowser({ key, ctrlKey, altKey, metaKey, shiftKey }: KeyboardEvent
   else if (key === 'Enter' && focused instanceof HTMLInputElement) focused.form?.requestSubmit()
   // If no field has the focus, the browser would type where the caret was last.
   else if (!focused.matches(textFields)) return
-  // `execCommand` is the only way to type that can be undone and that fires the field's input events.
+  // `execCommand` is the only way to insert text that supports undo and fires the field's input events.
   else if (key === 'Backspace') document.execCommand('delete')
   else if (key.length === 1) document.execCommand('insertText', false, key)
 }

@@ -10,6 +10,6 @@ interface KeyedButtonProps extends Omit<ButtonProps, 'onClick'> {
 /** A button whose shortcut works wherever the focus is. The second click of a double click is ignored. */
 export function KeyedButton({ onPress, ...button }: KeyedButtonProps) {
   usePageKeys({ [button.keys]: !button.busy && onPress }, { keepsFocus: true })
-  // The first click may have turned this button into a confirmation, which the second click must not accept.
+  // The first click may have turned this button into a confirmation button, which the second click must not trigger.
   return <Button {...button} onClick={({ detail }) => detail < 2 && onPress()} />
 }

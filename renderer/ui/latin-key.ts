@@ -7,10 +7,10 @@ const isInField = () => globalThis.document?.activeElement?.matches(takesText) ?
 export const isMac = () => /^Mac/.test(globalThis.navigator?.platform ?? '')
 
 /**
- * The Latin letter on a key that types Greek or Cyrillic, or that types a symbol because a Mac's Option key is held. For
- * any other key, the character that it types.
+ * Returns the key's Latin letter if the key types Greek or Cyrillic, or types a symbol because a Mac's Option key is
+ * held. Otherwise returns the typed character.
  *
- * @param isTyping the focus is in a text field, where Option is how a Mac types `@`, `€` or `ç`
+ * @param isTyping whether the focus is in a text field, where a Mac uses Option to type `@`, `€` or `ç`
  */
 export function latinKey(press: LayoutKeyEvent, { onMac = isMac(), isTyping = isInField() } = {}): string {
   const { key, code, altKey, ctrlKey, keyCode = 0 } = press

@@ -6,7 +6,7 @@ import { KeysWait } from './next-screen'
 type Exporting<Name extends string> = Record<Name, (props: any) => ReactNode>
 
 /**
- * The browser loads its scripts from the till, and retries a failed one only after a reload. A reload cannot help while
+ * The browser loads scripts from the till, and retries a failed script only after a reload. A reload cannot help while
  * the till is unreachable, so delay the error and let the rest of the page report the outage.
  */
 async function failWhenTillAnswers(error: unknown): Promise<never> {
@@ -17,8 +17,8 @@ async function failWhenTillAnswers(error: unknown): Promise<never> {
 
 /**
  * A component whose module is loaded lazily, on first render.
- * @param Meanwhile a fallback, rendered with the same props until then. Without it, the nearest `Suspense` boundary
- * applies; the shell provides one for everything that a feature declares.
+ * @param Meanwhile a fallback, rendered with the same props while the module loads. If omitted, the nearest `Suspense`
+ * boundary applies. The shell provides a boundary for everything that a feature declares.
  */
 export function loadedLater<Name extends string, Module extends Exporting<Name>>(
   name: Name,
@@ -44,8 +44,8 @@ export function loadedLater<Name extends string, Module extends Exporting<Name>>
 export const Nothing = () => null
 
 /**
- * A component whose module is preloaded alongside the initial script, rather than on first render. Intended for forms
- * opened by a shortcut: the next key press must reach the form, so it is queued if the code has not loaded yet.
+ * A component whose module is preloaded alongside the initial script, rather than on first render. Use it for forms that
+ * open with a shortcut. The next key press must reach the form, so keys are queued until the code has loaded.
  */
 export function loadedBeside<Name extends string, Module extends Exporting<Name>>(
   name: Name,

@@ -3,7 +3,7 @@ import { Refusal } from '#shared/contract/refusals'
 import { Callout } from './banner'
 import { failureSentence } from './text/failures'
 
-/** Replaces the actions that a restore has locked, and shows their refusal message. */
+/** Shown in place of actions that a restore has locked. Displays their refusal message. */
 export function LockedCallout({ kind }: Pick<Lock, 'kind'>) {
   const { what, next } = failureSentence(new Refusal('LOCKED_AFTER_RESTORE', { kind }))
   return (

@@ -1,7 +1,7 @@
 import { currencySymbol } from '#shared/base/money'
 import { TextField, type TextFieldProps } from './field'
 
-/** A text field for an amount; `typedMinor` reads it. Unlike in a number field, the mouse wheel cannot change it. */
+/** A text field for an amount, parsed by `typedMinor`. Unlike a number field, it ignores the mouse wheel. */
 export function MoneyField({ currency, ...field }: TextFieldProps & { currency: string }) {
   return (
     <TextField

@@ -4,12 +4,12 @@ import { createTypeAhead, inTime, longestWaitMs } from './type-ahead'
 
 /*
  * Keys typed after a scan, or after Enter in a search, are meant for the screen that is about to open. They are queued
- * until it does, because the current screen would misinterpret them.
+ * until it opens, because the current screen would misinterpret them.
  */
 
 const arrivals = new Set<Promise<boolean>>()
 
-/** Queues keys until `arrival` settles. If it resolves to false or times out, they are discarded. */
+/** Queues keys until `arrival` settles. The keys are discarded if it resolves to false or times out. */
 export function keysWaitFor(arrival: Promise<boolean>): void {
   const limited = inTime(arrival, longestWaitMs).finally(() => arrivals.delete(limited))
   arrivals.add(limited)

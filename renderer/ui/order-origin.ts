@@ -3,7 +3,7 @@ import { useHashLocation } from 'wouter/use-hash-location'
 
 let origin: { path: string; name: string; chosen?: string | undefined } | undefined
 
-/** The list from which the current order or customer was opened, unless it was the order or customer search. */
+/** The list from which the current order or customer was opened. Not set for the order search or the customer search. */
 export const orderOrigin = () => origin
 
 /** Remembers the selected row, so that the list shows it again when the user returns from the order. */
@@ -22,7 +22,10 @@ export const originOfLent = (orderId: string | undefined) => (lent?.orderId === 
 
 const isDetail = (address: string) => /^\/(orders|customers\/of)\//.test(address)
 
-/** The back link to `list` survives navigation between orders and customers, and on to the list's screen in the top bar. */
+/**
+ * Whether the back link to `list` survives this navigation. It is kept when moving between orders and customers, and from
+ * there to the list's screen in the top bar.
+ */
 export const keepsOrigin = (list: string, from: string, to: string) =>
   to === list || isDetail(to) || (isDetail(from) && list.startsWith(`${to}/`))
 
@@ -31,7 +34,10 @@ function forgetElsewhere({ oldURL }: HashChangeEvent) {
     origin = undefined
 }
 
-/** Makes orders and customers opened from this page, by link or by scan, link back to the page with its filter. */
+/**
+ * Gives a back link to any order or customer that is opened from this page, whether by link or by scan. The back link
+ * includes the page's filter.
+ */
 export function useAsOrderOrigin(name: string): void {
   const [path] = useHashLocation()
   useEffect(() => {

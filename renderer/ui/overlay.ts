@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
-/** The overlays that a key or a menu opens: the key sheet, the command palette, and the dialogs. */
+/** The overlays that can be opened by a key or from a menu: the shortcut sheet, the command palette and the dialogs. */
 export type Overlay =
   | 'keys'
   | 'palette'
@@ -22,7 +22,7 @@ export interface OverlayState {
   isEntered: boolean
 }
 
-/** The open overlay, at most one. The shell renders it; any part of a screen may open it. */
+/** The open overlay; there is at most one. The shell renders it, and any part of a screen can open it. */
 export const useOverlay = create<OverlayState>(() => ({
   open: undefined,
   text: '',

@@ -11,7 +11,7 @@ export interface PageProps {
   children: ReactNode
 }
 
-/** A page beside a navigation: a header, then its panels in the remaining space. */
+/** A page shown beside a navigation menu. It has a header, and its panels fill the remaining space. */
 export function Page({ title, intro, before, actions, children }: PageProps) {
   return (
     <div className="flex min-h-0 min-w-0 flex-col gap-3 p-4">

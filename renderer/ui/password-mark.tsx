@@ -3,7 +3,7 @@ import { readableAddress } from '#shared/base/readable-address'
 import type { BuyerName } from '#shared/orders/find-orders'
 import { buyerText } from './text'
 
-/** Marks a registered customer, beside their name in a list. */
+/** The mark shown beside a registered customer's name in a list. */
 export function PasswordMark({ customer }: { customer: BuyerName }) {
   if (customer.unconfirmed)
     return (

@@ -19,19 +19,19 @@ export const productionPath = (productionId: string) =>
 /** The path of an order's page. Used by scans, the command palette and the counter. */
 export const orderPath = (orderId: string) => `/orders/${encodeURIComponent(orderId)}`
 
-/** Navigating to an order or a waiting list with these options opens one of its forms. */
+/** Navigation options that open one of the forms on an order or a waiting list. */
 export const withForm = (form: 'settle' | 'collect' | 'wish') => ({ state: { form } })
 
-/** Which of the page's `forms`, if any, the navigation requested. */
+/** Returns the form in `forms` that the navigation requested, if any. */
 export const askedForm = <Form extends Parameters<typeof withForm>[0]>(...forms: Form[]): Form | undefined =>
   forms.find(form => form === history.state?.form)
 
-/** Navigating to a waiting list with these options selects this customer. */
+/** Navigation options that select this customer on a waiting list. */
 export const withWaitingEntryOf = (username: string) => ({ state: { requestOf: username } })
 
 export const askedWaitingEntry = (): string | undefined => history.state?.requestOf
 
-/** The path of an order found by searching for `text`. If that was a ticket code, the page shows whether that ticket is valid. */
+/** The path of an order found by searching for `text`. If `text` is a ticket code, the page shows whether the ticket is valid. */
 export const foundOrderPath = (row: { orderId: string; matched: string }, text: string) =>
   orderPath(row.orderId) + (row.matched === 'code' ? `/${encodeURIComponent(text.trim())}` : '')
 

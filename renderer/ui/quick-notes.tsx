@@ -1,7 +1,7 @@
 import { likelyTenders } from '#shared/base/money'
 import { cashText, formatMoney } from './text'
 
-/** An amount that a customer may hand over, and its change. */
+/** An amount that a customer might hand over, and the change due. */
 export interface CashTender {
   tenderedMinor: number
   changeMinor: number
@@ -15,7 +15,7 @@ export function quickTenders(totalMinor: number, currency: string): CashTender[]
   }))
 }
 
-/** Buttons for exact cash and for the amounts likely to be tendered, each with its change. */
+/** Buttons for the exact amount and for the amounts likely to be tendered. Each shows the change due. */
 export function QuickNotes(props: {
   totalMinor: number
   currency: string

@@ -16,7 +16,7 @@ export interface SelectProps<T extends string> {
   size?: 'small' | 'medium' | 'touch'
 }
 
-/** A native select for a few options, which works with every keyboard and screen reader. */
+/** A native select for a short list of options. It works with every keyboard and screen reader. */
 export function Select<T extends string>(props: SelectProps<T>) {
   const { label, name, labelShown = true, value, options, onValue, disabled, size = 'medium' } = props
   return (

@@ -37,8 +37,8 @@ type Returns = Pick<
 > & { events: readonly unknown[] }
 
 /**
- * How much of a sale has been refunded. The result is just `returned` while the refund is still due, or if the customer
- * donated it. `tickets` means that only goods remain.
+ * How much of a sale has been refunded. The result is `returned` if the refund is still due or the customer donated it,
+ * and `tickets` if only goods remain.
  */
 export function refundedOf(row: Returns): Refunded {
   const isDonated = row.returnedMinor > 0 && paidBackMinor(row) === 0
@@ -78,7 +78,7 @@ export const statusWords = (status: OrderStatus, refunded: Refunded): string =>
 export const isCancelledByFile = ({ terminalId, status, events }: OrderRow): boolean =>
   terminalId === tillElsewhere && status === 'released' && events.length === 0
 
-/** An order's status as text and a shape. The colour only reinforces them. */
+/** Shows an order's status as text and a shape. The colour only reinforces them. */
 export function StatusTag(props: {
   status: OrderStatus
   invoiced: boolean

@@ -4,9 +4,9 @@ const pressable = 'button, a'
 const nameOf = (button: Element) => (button.textContent ?? '').replace(/[^\p{L}]/gu, '')
 
 /**
- * The first click of a double click can put another button under the pointer, such as *Charged* where *Card* was. The
- * user has not seen that button yet, so the second click is ignored. It is also ignored on the same button inside
- * `data-one-click`, where a second press would mean something else.
+ * The first click of a double click can put another button under the pointer, such as *Charged* in place of *Card*. The
+ * user has not seen the new button yet, so the second click is ignored. Inside `data-one-click`, a second click on the
+ * same button is ignored too, because it would mean something else.
  */
 export function ignoreStrayClicks(): void {
   let first: { button: Element; name: string } | undefined

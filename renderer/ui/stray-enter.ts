@@ -1,18 +1,18 @@
 /*
- * Enter submits a search or a form, but it also moves money. An Enter pressed before the user has seen the screen must
- * not move money, so any action that does checks here first.
+ * Enter submits searches and forms, but it also confirms payments. An Enter pressed before the user has seen the screen
+ * must not move money, so every action that moves money checks here first.
  */
 
-/** Too short a time to read a screen or charge a card. */
+/** This is too little time to read a screen or charge a card. */
 const slipMs = 700
 
 /** After this long, the user is assumed to have noticed that a key did nothing. */
 const ignoredForMs = 10_000
 
 const strays = new WeakSet<Event>()
-/** When Enter or F9 was pressed, if there has been no key press or click since. */
+/** The time of the last Enter or F9, provided that no key press or click has followed. */
 let leadAt: number | undefined
-/** When a key was ignored, if only digits have been typed since. */
+/** The time of the last ignored key, provided that only digits have been typed since. */
 let ignoredAt: number | undefined
 let handled: KeyboardEvent | undefined
 
@@ -30,13 +30,13 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   const wasIgnored = ignoredAt !== undefined && timeStamp - ignoredAt < ignoredForMs
   if (isEnter && (isHasty || wasIgnored)) strays.add(event)
   handled = event
-  // An amount typed after an ignored key belongs to the same action that never started.
+  // An amount typed after an ignored key was meant for the action that the key failed to start.
   ignoredAt = wasIgnored && /^[\d.,]$/.test(key) ? timeStamp : undefined
   if (!first) leadAt = isEnter || key === 'F9' ? timeStamp : undefined
   window.addEventListener('pointerdown', forgetKeys, { capture: true, once: true })
 }
 
-/** Records that the current key was ignored, so an Enter after it is meant for an action that never started. */
+/** Records that the current key was ignored. An Enter that follows it is meant for an action that never started. */
 export function noteIgnoredKey(): void {
   ignoredAt = handled?.eventPhase === Event.NONE ? undefined : handled?.timeStamp
 }

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { TextField, type TextFieldProps } from './field'
 
-/** A text field that suggests earlier values, and accepts any other. */
+/** A text field that suggests earlier values but accepts any text. */
 export function SuggestField({ offers, ...field }: TextFieldProps & { offers: readonly string[] }) {
   const listId = useId()
   return (

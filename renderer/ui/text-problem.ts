@@ -8,8 +8,8 @@ interface Says<Missing, TooLong> {
 }
 
 /**
- * Validates typed text against the contract's schema, so that a form reports a problem before the terminal does and the
- * lengths are defined only once. Leading and trailing spaces are ignored.
+ * Validates typed text against the contract's schema. This lets a form report a problem before the terminal does, without
+ * duplicating the length limits. Leading and trailing spaces are ignored.
  *
  * @param rule the contract's schema, such as `venueSettings.shape.name`
  */

@@ -12,12 +12,12 @@ export interface Tour {
   user: DemoUser
   /**
    * @param events sorted by start time
-   * @param waiting the performance of an open basket, or else the one that the counter last showed
+   * @param waiting the performance in the open basket or, if there is none, the one last shown at the counter
    */
   path(events: readonly AnnouncedEvent[], waiting?: string): string
 }
 
-/** Enough places for a new user to experiment with and for the second cashier, who never sells the last few. */
+/** Enough places for both a new user's experiments and the second cashier, who never sells the last few. */
 const roomyPlaces = 200
 
 function roomyCounter(events: readonly AnnouncedEvent[], waiting?: string): string {

@@ -6,7 +6,7 @@ export interface TypeAheadAction {
 }
 
 export interface TypeAheadOptions {
-  /** Settles once the last input's effect is rendered, so any form that it opened has the focus. */
+  /** Settles once the last input's effect is rendered. By then, any form opened by that input has the focus. */
   shown?(): Promise<unknown>
   /** Called to notify the cashier when inputs are dropped because the awaited request was refused or timed out. */
   onForgotten(): void
@@ -28,8 +28,8 @@ export const longestWaitMs = 5_000
 const nextTask = () => new Promise(resolve => setTimeout(resolve))
 
 /**
- * A practised cashier is faster than the cluster. An input that arrives before a response waits for it, and later inputs
- * queue behind it. They are then carried out in order, as if they had been entered slowly.
+ * A practised cashier is faster than the cluster. An input that arrives while a response is pending waits for that
+ * response, and later inputs queue behind it. They are then carried out in order, as if they had been entered slowly.
  */
 export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
   const { shown = nextTask, onForgotten, longestMs = longestWaitMs } = options
@@ -63,7 +63,7 @@ export function createTypeAhead(options: TypeAheadOptions): TypeAhead {
       } finally {
         isInAct = false
       }
-      // Get the promise immediately, so that a refusal that arrives during rendering is not missed.
+      // Get the promise immediately, so as not to miss a refusal that arrives during rendering.
       coming = others[0]?.awaited()
     }
   }

@@ -12,13 +12,13 @@ export interface TypedDayProps extends TextFieldProps {
    * @param before the value before typing began, so that partly typed text does not affect the result
    */
   read(typed: string, before: string): string | undefined
-  /** The day of the value, `2026-11-20`, where the calendar opens. */
+  /** The value's date, such as `2026-11-20`. The calendar opens on this date. */
   day: string
   least?: string | undefined
   most?: string | undefined
 }
 
-/** A date field that accepts everyday date formats or a pick from a calendar. */
+/** A date field. The user can type a date in any everyday format or pick one from a calendar. */
 export function TypedDay({ written, read, day, least, most, ...field }: TypedDayProps) {
   const { onValue, onBlur } = field
   const [typed, setTyped] = useState<string>()

@@ -1,9 +1,9 @@
 const minuteMs = 60_000
 
-/** `90000` (milliseconds) as `1.5` minutes, for a field. */
+/** Formats milliseconds as minutes for a field: `90000` becomes `1.5`. */
 export const minutesText = (ms: number): string => String(Math.round(ms / (minuteMs / 10)) / 10)
 
-/** `3600000` (milliseconds) as `1` hour, for a field. */
+/** Formats milliseconds as hours for a field: `3600000` becomes `1`. */
 export const hoursText = (ms: number): string => minutesText(ms / 60)
 
 /** Converts typed minutes to milliseconds; undefined if the text is not a number within these bounds. */
@@ -24,7 +24,7 @@ export function typedHours(
   return value === undefined || value < least || value > most ? undefined : Math.round(value * 60 * minuteMs)
 }
 
-/** `9` or `13.5` per cent in basis points; undefined outside 0 to 100. */
+/** Converts a typed percentage, such as `9` or `13.5`, to basis points. Returns undefined unless it is from 0 to 100. */
 export function typedBasisPoints(typed: string): number | undefined {
   const value = decimal(typed.replace(/%\s*$/, ''))
   return value === undefined || value > 100 ? undefined : Math.round(value * 100)

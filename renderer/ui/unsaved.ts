@@ -1,4 +1,4 @@
-/** Tracks unsaved form input. The window asks for confirmation before closing if there is any. */
+/** Tracks unsaved form input, so that the window can ask for confirmation before closing. */
 
 /** The path of the screen that each unsaved draft belongs to. */
 export const draftScreens = new Map<string, string>()
@@ -7,7 +7,7 @@ type TextInputElement = HTMLInputElement | HTMLTextAreaElement
 /** The fields edited since their form was last submitted, each with its original text. */
 const typedInto = new Map<TextInputElement, string>()
 
-/** The counter persists its own sale, some forms persist their own drafts, and searches and passwords are not worth keeping. */
+/** Exclude the counter and forms that persist their own state. Searches and passwords are not worth keeping. */
 const isWorthKeeping = (field: TextInputElement) =>
   field.closest('main form:not([data-keeps-draft])') &&
   !field.matches('[type=password], search *') &&
@@ -30,12 +30,15 @@ export function unsavedScreen(): string | undefined {
   return isTyped || screens.includes(location.hash) ? location.hash : screens[0]
 }
 
-/** Warns about unsaved changes on closing. Runs while a user is signed in. @returns a function that stops it */
+/**
+ * Warns about unsaved changes when the window is closed. Active while a user is signed in.
+ * @returns a function that turns the warning off
+ */
 export function askAboutUnsaved(): () => void {
   const stopping = new AbortController()
   const { signal } = stopping
-  // The page reloads itself to switch language or training mode. It is already committed by then, so the reload must not
-  // be cancelled.
+  // The page reloads itself to switch language or training mode. The switch has already been made by then, so the reload
+  // must not be cancelled.
   let isReloading = false
   globalThis.navigation?.addEventListener(
     'navigate',

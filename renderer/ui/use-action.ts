@@ -1,17 +1,17 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react'
 import { isCallFailure } from '../transport/failures'
 
-/** The state of a request to the terminal. `failure` is for `failureSentence`. */
+/** The state of a request to the terminal. Pass `failure` to `failureSentence` to get a message. */
 export type ActionState = { status: 'idle' } | { status: 'busy' } | { status: 'failed'; failure: unknown }
 
 /**
- * Runs a button's or form's request to the terminal, one at a time: while it is busy, another press is ignored.
+ * Sends a button's or form's request to the terminal. Further presses are ignored while the request is pending.
  *
  * @returns the state, and a stable `run` that resolves to whether the action was carried out.
  */
 export function useAction<Args extends unknown[]>(action: (...args: Args) => Promise<void>) {
   const [state, setState] = useState<ActionState>({ status: 'idle' })
-  // A ref as well as the state, because two presses may come before React has rendered the first.
+  // Use a ref as well as the state, because a second press may come before React has rendered the first.
   const running = useRef(false)
   const latest = useRef(action)
   useLayoutEffect(() => {

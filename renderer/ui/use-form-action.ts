@@ -6,7 +6,7 @@ const answers = new Set<Promise<boolean>>()
 /** The pending answer to a submitted counter form. Resolves to whether its action succeeded. */
 export const awaitedForm = (): Promise<boolean> | undefined => [...answers][0]
 
-/** Queues keys from now until `answer` settles. If it resolves to false, they are discarded. */
+/** Queues keys from now until `answer` settles. The keys are discarded if it resolves to false. */
 export function keysWaitForForm(answer: Promise<boolean>): Promise<boolean> {
   const pending = answer.finally(() => answers.delete(pending))
   answers.add(pending)

@@ -36,11 +36,11 @@ interface FormOptions<Draft, Made> {
   onFailed?(): void
   /** The key under which the draft is kept while the user is on another screen. */
   keptAs?: string | undefined
-  /** Keeps a draft that was edited while it was being sent. For forms that can safely be sent twice. */
+  /** Keeps the draft if it was edited during submission. Use this only for forms that can safely be submitted twice. */
   keepsEdits?: boolean
 }
 
-/** A form with its draft. A successful submit clears it, and `made` holds the response until the next submit. */
+/** Manages a form and its draft. A successful submit clears the draft, and `made` holds the response until the next submit. */
 export function useForm<Draft extends object, Made>({
   blank,
   problemsOf,

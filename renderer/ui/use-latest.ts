@@ -3,10 +3,10 @@ import { asFailedRead, isCallFailure } from '../transport/failures'
 import type { ActionState } from './use-action'
 
 /**
- * Reads a list's data. A later request replaces an earlier one, whose answer is dropped. The previous data stays until
- * the new answer arrives.
+ * Loads a list's data. A new request supersedes an earlier one, whose response is dropped. The previous data stays until
+ * the new response arrives.
  *
- * @returns the last answer, the state of the last request, and `run`, which is stable as long as `read` is
+ * @returns the last response, the state of the last request, and `run`, which is stable as long as `read` is stable
  */
 export function useLatest<Args extends unknown[], Answer>(read: (...args: Args) => Promise<Answer>) {
   const [state, setState] = useState<ActionState>({ status: 'idle' })

@@ -4,13 +4,16 @@ import { counterText } from './text'
 
 const openPanels = new Set<(key: string | undefined) => void>()
 
-/** Makes the open panel report that this key was not handled, and block the next Enter. Passing undefined clears the message. */
+/** Makes the open panel report that this key was not handled, and blocks the next Enter. Pass undefined to clear the message. */
 export function tellIdleKey(key: string | undefined): void {
   if (key && openPanels.size > 0) noteIgnoredKey()
   for (const tell of openPanels) tell(key)
 }
 
-/** Where Enter moves money, `isMeant` checks that the press was deliberate, and `refusal` says why the last one was ignored. */
+/**
+ * For panels where Enter moves money. `isMeant` checks that the press was deliberate, and `refusal` explains why the last
+ * press was ignored.
+ */
 export function useMeantEnter(): { isMeant(): boolean; refusal: ReactNode } {
   const [wasStray, setStray] = useState(false)
   const [idleKey, setIdleKey] = useState<string>()

@@ -6,7 +6,7 @@ import { hearKeys } from './heard-keys'
 import { answersQuestion } from './one-press'
 import { isPaletteOpen } from './overlay'
 
-/** The key handlers that apply while a part is on screen. */
+/** The key handlers that apply while their part of the screen is shown. */
 export type OwnKeys = ByChord<(() => void) | undefined>
 
 interface KeyScope {
@@ -18,18 +18,22 @@ interface KeyScope {
 /** How many parts on the screen handle Enter themselves. */
 const useTakers = create<{ ofEnter: number }>(() => ({ ofEnter: 0 }))
 
-/** Whether an open form or prompt handles Enter, so that it does not complete a sale. */
+/** Whether an open form or prompt handles Enter. If so, Enter must not complete a sale. */
 export const useIsEnterTaken = (): boolean => useTakers(({ ofEnter }) => ofEnter > 0)
 
 /** The parts on the screen that handle keys. The most recently opened has priority. */
 const parts: KeyScope[] = []
 
 /**
- * Gives a part of the screen its own keys while it is mounted, ahead of the counter's key table. Dialogs and menus keep
- * all their keys, a text field outside the part keeps all but function keys and Alt, and a focused button keeps Enter.
+ * Gives a part of the screen its own keys while it is mounted. They take priority over the counter's key table, with
+ * these exceptions:
+ * - dialogs and menus keep all keys;
+ * - a text field outside the part keeps everything except function keys and Alt shortcuts;
+ * - a focused button keeps Enter.
+ *
  * Auto-repeats are ignored.
  * @param isQuestion the keys answer a prompt, so a quick double press must not answer the next prompt too
- * @returns the ref for the part's root. Text fields inside it pass on Enter, Esc and other non-text keys
+ * @returns the ref for the part's root. Text fields inside the root pass on Enter, Esc and other non-text keys.
  */
 export function useOwnKeys<Root extends HTMLElement = HTMLElement>(
   keys: OwnKeys,

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef } from 'react'
 import { type ByChord, entryFor } from './chord'
 
-/** Maps shortcuts to handlers, using the name shown on the button, such as `Ctrl+Z`. */
+/** Maps shortcuts to handlers. Each shortcut is written as it appears on its button, such as `Ctrl+Z`. */
 export type PageKeys = ByChord<(() => unknown) | false | undefined>
 
 const editsText = /[acvxyz]/i
 
 /**
- * Handles keys wherever the focus is, except in a dialog. In a text field, Ctrl with a letter is left to the field.
- * @param keepsFocus the keys are unrelated to the focused field, so they work inside it too
+ * Handles keys wherever the focus is, except in a dialog. A text field keeps its own Ctrl+letter shortcuts.
+ * @param keepsFocus the keys are unrelated to the focused field, so they also work while typing in it
  */
 export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
   const latest = useRef(keys)
@@ -33,7 +33,7 @@ export function usePageKeys(keys: PageKeys, { keepsFocus = false } = {}): void {
       event.preventDefault()
       // The editor's fields commit their text on blur.
       if (target instanceof HTMLInputElement && isTyping && !keepsFocus) target.blur()
-      // Auto-repeat applies to undo, but a held key must never accept a plan and then publish it.
+      // Allow auto-repeat for undo, but holding a key down must never accept a plan and then publish it.
       if ((isLetter && (ctrlKey || metaKey)) || !event.repeat) act()
     }
     window.addEventListener('keydown', onKey)

@@ -4,9 +4,9 @@ import { draftScreens } from './unsaved'
 let kinds = 0
 
 /**
- * Creates a hook for the unsaved drafts of one kind of form. A draft survives navigating to another screen, and the
- * window asks for confirmation before closing. The hook takes the id of the item being edited. `isChanged` returns
- * whether a draft differs from the saved version.
+ * Creates a hook for the unsaved drafts of one kind of form. The hook takes the id of the item being edited. A draft
+ * survives navigating to another screen, and the window asks for confirmation before closing.
+ * @param isChanged returns whether a draft differs from the saved version
  */
 export function unsavedDrafts<Draft>(isChanged: (draft: Draft) => boolean = () => true) {
   const kind = kinds++

@@ -22,7 +22,7 @@ export function initialScriptLimit() {
 }
 
 /**
- * Returns the entry chunks, the `start` chunk that loads after the language, and all their static imports.
+ * Returns the entry chunks, the `start` chunk (loaded after the language), and all their static imports.
  * @param {import('vite').Rollup.OutputBundle} bundle
  */
 export function initialChunks(bundle) {
@@ -39,8 +39,8 @@ export function initialChunks(bundle) {
 }
 
 /**
- * Puts the initial JavaScript into two chunks: the code that runs before the language is loaded, and the counter. By
- * default the bundler creates fifty, which compress less well.
+ * Puts the initial JavaScript into two chunks: one for the code that runs before the language is loaded, and one for the
+ * counter. By default the bundler creates fifty chunks, which compress less well.
  * @returns {string | null} the chunk's name; null for a module that is loaded later
  */
 export function initialChunkOf(id, context) {

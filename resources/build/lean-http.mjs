@@ -1,6 +1,6 @@
 /**
- * Loads `node:http` with `require`. An `import` evaluates every export, which from Node 22 onwards loads undici for
- * `WebSocket`. That costs a tenth of a second in each process that start-up waits for.
+ * Loads `node:http` with `require`. An `import` evaluates every export, and from Node 22 onwards the `WebSocket` export
+ * loads undici. That adds a tenth of a second to each process needed at start-up.
  * @returns {import('vite').Plugin}
  */
 export function leanHttp() {

@@ -33,8 +33,8 @@ export function singleIcons() {
 }
 
 /**
- * Strips zod's JSON Schema conversion, which is a method on every schema. Only the core calls it, to generate the API
- * description; in a page it throws.
+ * Strips zod's JSON Schema conversion, which is a method on every schema. Only the core needs it, to generate the API
+ * description. Calling it in a page throws an error.
  * @returns {import('vite').Plugin}
  */
 export function zodWithoutJsonSchema() {

@@ -1,6 +1,6 @@
 /**
  * Renders icon.svg into the icon files for the installers: `node resources/icons/render.mjs`. This needs Chromium. The
- * files are committed, so a normal build does not need it.
+ * files are committed, so a normal build can skip this script.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { chromium } from '@playwright/test'
 const folder = import.meta.dirname
 const sizes = [16, 24, 32, 48, 64, 128, 256, 512, 1024]
 
-/** @returns {Promise<Map<number, Buffer>>} PNG by edge length in pixels */
+/** @returns {Promise<Map<number, Buffer>>} the PNGs, keyed by edge length in pixels */
 async function renderAll() {
   const svg = readFileSync(join(folder, 'icon.svg'), 'utf8')
   const browser = await chromium.launch({

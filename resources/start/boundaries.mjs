@@ -1,6 +1,6 @@
 /**
- * Checks the import rules of .dependency-cruiser.cjs. A checker that reads no files would pass too, so it first runs on
- * a small tree that breaks the rules.
+ * Checks the import rules in .dependency-cruiser.cjs. A checker that read no files would also pass, so the checker is
+ * first run on a small tree that breaks the rules.
  */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'

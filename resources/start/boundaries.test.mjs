@@ -12,7 +12,7 @@ async function rulesBrokenBy(from, statement, to) {
   return [...new Set(violations.map(({ rule }) => rule))]
 }
 
-/** Returns the statement with which `from` imports `to` by a relative path. */
+/** Returns a statement that imports `to` from `from` by a relative path. */
 function importOf(from, to, names = '{ two }') {
   const up = '../'.repeat(from.split('/').length - 1)
   return `import ${names} from '${up}${to.replace(/\.tsx?$/, '')}'`

@@ -1,4 +1,4 @@
-/** Each capability has a folder with its name in each of these directories, so a test's path identifies its capability. */
+/** Each of these directories has a folder named after each capability, so a test's path identifies its capability. */
 import { existsSync, readdirSync } from 'node:fs'
 import { inProject } from './project.mjs'
 

@@ -12,7 +12,10 @@ export function findProgram(candidates) {
 const onDebian = existsSync('/etc/debian_version')
 export const mayInstall = () => onDebian && process.getuid() === 0
 
-/** Installs packages if run as root on Debian, or else prints instructions. @returns {Promise<boolean>} whether it did */
+/**
+ * Installs packages if run as root on Debian; otherwise prints instructions.
+ * @returns {Promise<boolean>} whether the packages were installed
+ */
 export async function installDebian(...packages) {
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`
   if (!mayInstall()) {
@@ -22,7 +25,7 @@ export async function installDebian(...packages) {
   }
   say(`Installing ${packages[0]} with apt-get.`)
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  // An outdated package list names files that the mirror no longer has.
+  // An outdated package list may refer to files that are no longer on the mirror.
   await capture('apt-get', ['update'], { env })
   const { status, output } = await capture('apt-get', [...command.split(' ').slice(1), '--yes'], { env })
   if (status !== 0) say(`${command} failed: ${output.trim().split('\n').at(-1)}`)

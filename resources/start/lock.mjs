@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { inProject, say } from './project.mjs'
 
 /**
- * Runs `action` under a lock: a second start of the same checkout waits for the first.
+ * Runs `action` under a lock, so that a second process in the same checkout waits for the first.
  *
  * @template T
  * @param {string} name

@@ -23,10 +23,10 @@ export const hasDisplay = () =>
   process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY)
 
 /**
- * Finds Electron, and fetches its runtime if necessary. Never imports the `electron` package, which would try to
- * download when it is loaded.
+ * Finds Electron, and fetches its runtime if necessary. Never imports the `electron` package, because loading it would
+ * trigger a download.
  *
- * @returns {Promise<Runtime | string>} if there is no runtime that can start, one line with the reason and the remedy
+ * @returns {Promise<Runtime | string>} the runtime or, if none can start, one line with the reason and the remedy
  */
 export async function obtainElectron() {
   const overriding = process.env.ELECTRON_OVERRIDE_DIST_PATH
@@ -121,7 +121,7 @@ async function askCondaForge() {
   )
 }
 
-/** Why the same download failed within the last day, if it did. In that case it is not retried on this start. */
+/** The error from the same download, if it failed within the last day. In that case the download is not retried on this start. */
 function recentProblemOf(attempt) {
   const refusal = JSON.parse(readIfThere(refusalFile) ?? 'null')
   if (refusal?.version !== attempt.version || refusal.source !== attempt.source) return undefined
@@ -130,7 +130,7 @@ function recentProblemOf(attempt) {
 
 /** Checks quickly whether the server answers, because the installer takes minutes to time out. */
 async function unreachable(address) {
-  // Only the installer uses the proxy, so this check would be meaningless.
+  // With a proxy, this check would be meaningless, because only the installer uses the proxy.
   if (process.env.ELECTRON_GET_USE_PROXY) return undefined
   try {
     await fetch(address, { method: 'HEAD', signal: AbortSignal.timeout(5_000) })

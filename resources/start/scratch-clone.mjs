@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 
 /**
- * A temporary clone for tests, with the real start scripts and stand-ins for the slow tools. The npm stand-in
- * "installs" the lock file's packages. It records each call, as do the stand-ins for the builder and Electron's
- * installer.
+ * A temporary clone for tests. It has the real start scripts, but stand-ins for the slow tools: npm, the builder and
+ * Electron's installer. Each stand-in records its calls, and the one for npm "installs" the lock file's packages.
  */
 export class ScratchClone {
   folder = mkdtempSync(join(tmpdir(), 'scratch-clone-'))

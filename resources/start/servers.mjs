@@ -2,7 +2,10 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { capture } from './child.mjs'
 import { installDebian, mayInstall } from './debian.mjs'
 
-/** `daemon` exists if such a server is installed. `units` are the systemd units that can start it besides its service. */
+/**
+ * The `daemon` path exists if such a server is installed. `units` lists the other systemd units that can start the
+ * server, besides its service.
+ */
 const servers = [
   {
     service: 'exim4',
@@ -24,7 +27,7 @@ const servers = [
   },
 ]
 
-/** Debian's packages ask this program whether they may start a service; the status 101 forbids it. */
+/** Debian's packages ask this program for permission to start a service. Exit status 101 forbids it. */
 const policy = '/usr/sbin/policy-rc.d'
 
 const missingOf = ({ packages }) => Object.keys(packages).filter(name => !existsSync(packages[name]))
@@ -43,7 +46,7 @@ export async function ensureServers() {
   const newServers = wanted.filter(({ daemon }) => !existsSync(daemon))
   if (!hasPolicy) writeFileSync(policy, '#!/bin/sh\nexit 101\n', { mode: 0o755 })
   try {
-    // Exim would otherwise replace a mail server that the computer already has.
+    // Without `--no-remove`, Exim would replace any mail server that the computer already has.
     if (!(await installDebian(...wanted.flatMap(missingOf), '--no-remove'))) return
     for (const { service, units } of newServers) {
       await capture('/usr/sbin/update-rc.d', [service, 'disable'])

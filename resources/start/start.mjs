@@ -9,7 +9,7 @@ const built = name => import(pathToFileURL(inProject('out', 'main', name)).href)
 
 /**
  * npm runs this script in a shell that does not forward signals, so the shell's exit is the only sign that npm was
- * stopped. The application then sends itself SIGTERM.
+ * stopped. When the shell exits, the application sends itself SIGTERM.
  */
 function endWithParent() {
   const parent = process.ppid
@@ -21,7 +21,10 @@ function endWithParent() {
   timer.unref()
 }
 
-/** @returns {Promise<number | string>} the application's exit status, or why it cannot run in Electron, with the remedy */
+/**
+ * @returns {Promise<number | string>} the application's exit status, or a message that says why Electron cannot run and
+ * how to fix it
+ */
 async function runInElectron(args) {
   const electron = await obtainElectron()
   if (typeof electron === 'string') return electron

@@ -88,7 +88,7 @@ export async function runStep(step, { progressEveryMs = 15_000 } = {}) {
       say(`… ${step.name}, ${seconds().toFixed(0)} s${progress ? `: ${done} ${progress.unit} done` : ''}`),
     progressEveryMs,
   )
-  // No colours: a step's output is shown indented, or read in a log.
+  // Disable colours, because a step's output is shown indented or ends up in a log.
   const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined, ...step.env }
   const onLine = line => progress?.line.test(line) && done++
   const { status, output } = await capture(process.execPath, step.args, { env, onLine })
@@ -117,7 +117,7 @@ export async function runSideBySide(steps, onOutcome) {
   return outcomes
 }
 
-/** A step that fails without a failed test, such as one that crashes, counts as a failure too. */
+/** A step can fail without any test failing, for example by crashing. That counts as a failure too. */
 function count(step, status) {
   if (!step.report) return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0 }
   const counts = readReport(step.report)
@@ -148,7 +148,7 @@ export function describe({ name, seconds, passed, failed, skipped, atSecondTry =
   return [line, ...late, ...(failed > 0 ? [indent(withoutPassed(output))] : [])].join('\n')
 }
 
-/** The lines of a thousand passed tests would bury the one that failed. */
+/** Output from a thousand passing tests would bury the one that failed. */
 const withoutPassed = output => output.replaceAll(/^ *✓ .*\n/gm, '')
 
 const indent = text => text.trimEnd().replaceAll(/^/gm, '    ')

@@ -16,7 +16,7 @@ const outcomes = []
 await runScript(async () => {
   const tier = chosenTier(...process.argv.slice(2))
   Object.assign(process.env, tier.env, { TICKETCD_TEST_SCRIPTS: inProject('out', 'main') })
-  // npm and apt each use only one processor and the network, so run them in parallel.
+  // npm and apt each use just one processor and the network, so they can run in parallel.
   const programs = attempt('programs', () => ensurePrograms(tier))
   if (await attempt('packages', ensurePackages)) {
     // Run the downloads while the build is in progress.
@@ -94,7 +94,7 @@ async function obtainEtcd() {
   process.env.ETCD_BIN = stdout.trim()
 }
 
-/** The projects in playwright.config.ts that can run here. In CI, it is a failure if any cannot. */
+/** The projects in playwright.config.ts that can run here. In CI, a project that cannot run counts as a failure. */
 async function findProjects({ needsBrowser }) {
   const withoutDesktop = await whyNoElectron()
   if (!needsBrowser) {

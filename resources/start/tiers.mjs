@@ -1,4 +1,7 @@
-/** What `npm test`, `npm run test:long` and `npm run soak` run. docs/internals/testing.md says which test belongs where. */
+/**
+ * Defines the tiers behind `npm test`, `npm run test:long` and `npm run soak`. See docs/internals/testing.md for which
+ * test belongs where.
+ */
 
 import { foldersOf } from './capabilities.mjs'
 import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'
@@ -63,7 +66,10 @@ export const tiers = {
   },
 }
 
-/** `npm test -- NAME`: one capability's unit tests, tests with one node, journeys and pictures. @returns {Tier} */
+/**
+ * The tier for `npm test -- NAME`: one capability's unit tests, single-node tests, journeys and screenshots.
+ * @returns {Tier}
+ */
 export function tierOf(capability) {
   const folders = foldersOf(capability)
   const some = (step, ...flags) => alone({ ...step, args: [...step.args, ...flags], mayBeEmpty: true })
@@ -84,7 +90,7 @@ function script(name, path, ...flags) {
   return { name, args: ['--import', 'tsx', inProject(path), ...flags] }
 }
 
-/** @param {string} [tier] without one, every spec runs in each host */
+/** @param {string} [tier] if omitted, every spec runs in each host */
 function specs(name, projects, tier) {
   const report = playwrightReport(`specs-${tier ?? 'soak'}`)
   const firstHost = projects.includes('desktop') ? 'desktop' : 'browser'

@@ -9,6 +9,6 @@ export const apiActions = {
   'api-key-revoked': named,
   /** A write call. `outcome` is `done` or the refusal code. */
   'api-called': z.object({ operation: text, outcome: text }),
-  /** Counts of the calls that changed nothing since the key's previous such record, by operation and outcome. */
+  /** The number of calls that changed nothing, by operation and outcome. Covers the time since the key's last such record. */
   'api-calls-counted': z.object({ since: text, calls: z.record(text, number) }),
 }

@@ -9,7 +9,10 @@ export type ApiTask = (typeof apiTasks)[number]
 export const apiKeysAtMost = 100
 export const callsPerMinute = { usually: 600, atMost: 60_000 }
 
-/** The share of an event that a key may keep in holds and reservations. The minimum lets a party book even in a small room. */
+/**
+ * The share of an event's places that a key can tie up in holds and reservations. The minimum lets a group book even in a
+ * small room.
+ */
 export const unpaidShare = { usually: 25, placesAtLeast: 10 }
 export const sharePercent = z.number().int().min(1).max(100)
 export const isLimited = (key: Pick<ApiKey, 'sharePercent'>): boolean => (key.sharePercent ?? 100) < 100
@@ -24,7 +27,7 @@ export const apiKeyRequest = z.object({
   sharePercent: sharePercent.optional(),
 })
 
-/** A key without its secret. `other` is a task from a later release, and grants no permissions here. */
+/** An API key without its secret. The task `other` stands for one added in a later release, and grants no permissions. */
 export const apiKey = apiKeyRequest.extend({
   task: z.enum([...apiTasks, 'other']),
   madeAt: instant,
@@ -32,7 +35,7 @@ export const apiKey = apiKeyRequest.extend({
 })
 export type ApiKey = z.infer<typeof apiKey>
 
-/** A key's identity in orders and in the audit trail. A later key with the same name inherits its orders. */
+/** A key's identity in orders and in the audit trail. A later key with the same name inherits the earlier key's orders. */
 export const actorOf = ({ name }: Pick<ApiKey, 'name'>) => ({
   username: `api:${name}`,
   name: `${name} (API)`,

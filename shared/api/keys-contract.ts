@@ -20,8 +20,9 @@ export const apiKeysContract = {
   /** `unpaid` includes revoked keys. */
   list: reads('admin').output(z.looseObject({ keys: z.array(apiKey), unpaid: z.array(reservations) })),
   /**
-   * Returns the key's secret, which is stored only as a hash. The page generates `keyId`; retrying with the same id
-   * replaces the secret, since the earlier response was lost. A duplicate name is refused with `EDITED_MEANWHILE`.
+   * Creates a key and returns its secret, which is stored only as a hash. The page generates `keyId`. A retry with the
+   * same id means that the earlier response was lost, so it replaces the secret. A duplicate name is refused with
+   * `EDITED_MEANWHILE`.
    */
   create: writes('admin')
     .input(apiKeyRequest.strict())
@@ -35,7 +36,7 @@ export const apiKeysContract = {
   releaseUnpaid: writes('admin')
     .input(apiKeyRequest.pick({ name: true }).strict())
     .output(reservations),
-  /** The unfinished business that revoking the key would end or leave to the venue. */
+  /** The key's unfinished business. Revoking the key would either end it or leave it for the venue to handle. */
   unfinished: reads('admin')
     .input(z.strictObject({ keyId: id }))
     .output(unfinished),

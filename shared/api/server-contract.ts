@@ -6,7 +6,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { serverSettings } from './venue-server'
 
-/** Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or some other error. */
+/** Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or another error occurred. */
 const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
 export type ServerProblem = z.infer<typeof serverProblem>
 
@@ -26,9 +26,9 @@ const typedSettings = serverSettings.extend({
 
 /** The venue's server at this till. */
 export const venueServerContract = {
-  /** The state of the server, now and at each change. */
+  /** Streams the server's current state and every change to it. */
   state: reads('manager').output(eventIterator(serverState)),
-  /** The link to an event's kiosk page. Uses the venue's public address, or else this server if it serves the kiosk. */
+  /** The link to an event's kiosk page. Uses the venue's public address, and falls back to this server if it serves the kiosk. */
   eventLink: reads('manager')
     .input(z.strictObject({ eventId: id }))
     .output(z.looseObject({ link: z.string().optional() })),

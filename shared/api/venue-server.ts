@@ -11,7 +11,7 @@ export const serverSettings = z.object({
   /** 0 picks a free port at each start. */
   port: z.number().int().min(0).max(65_535),
   servesApi: z.boolean(),
-  /** Browsers that reach the server get the kiosk. */
+  /** Whether the server serves the kiosk to browsers. */
   servesWindow: z.boolean().optional(),
   /** PEM files on this till's computer. Without them, the server speaks plain HTTP. */
   tls: z.object({ certificateFile: wholePath, keyFile: wholePath }).optional(),

@@ -7,7 +7,7 @@ export const audiencePage = 'audience.html'
 export const audienceRules = z.object({
   /** The maximum number of places in one basket. */
   placesAtMost: z.number().int().min(1).max(40),
-  /** The maximum number of places that one customer may have reserved at a time. 0 disables reservations. */
+  /** The maximum number of places that one customer can have reserved at a time. 0 disables reservations. */
   reservedAtMost: z.number().int().min(0).max(40),
   reserveForMs: z.number().int().min(60_000).max(86_400_000),
   /** How long a reservation lasts for a performance on a later day. If 0, `reserveForMs` applies. */
@@ -16,7 +16,7 @@ export const audienceRules = z.object({
     .int()
     .min(0)
     .max(14 * 86_400_000),
-  /** The share of an event's places that all self-service customers combined may hold or reserve through one till. */
+  /** The maximum share of an event's places that self-service customers, taken together, can hold or reserve through one till. */
   sharePercent: z.number().int().min(1).max(100),
   /** At the foyer kiosk, a customer is signed out after this much inactivity. */
   idleMs: z.number().int().min(30_000).max(3_600_000),

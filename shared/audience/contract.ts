@@ -24,7 +24,7 @@ const welcome = z.object({
   venueName: z.string().optional(),
   /** The venue's colour, such as `#1f4fd6`. */
   accent: z.string().optional(),
-  /** The till that serves the page, shown to help staff when something fails. */
+  /** The name of the till that serves the page. It is shown when something fails, to help staff. */
   deviceName: z.string(),
   timeZone: z.string(),
   businessDayStartsAt: z.string().optional(),
@@ -37,7 +37,7 @@ const welcome = z.object({
   pays: z.enum(['driven', 'simulated']).optional(),
   /** Whether this kiosk can print tickets. */
   prints: z.boolean(),
-  /** Whether the venue verifies addresses by email. Required for password resets, address changes and waiting lists. */
+  /** Whether the venue verifies addresses by email. Password resets, address changes and waiting lists depend on this. */
   sendsCodes: z.boolean().optional(),
 })
 export type KioskWelcome = z.infer<typeof welcome>
@@ -73,7 +73,7 @@ const performance = z.object({
   doors: z.string().optional(),
   place: z.object({ name: z.string(), houseName: z.string().optional(), addressLine: z.string() }).optional(),
   state: z.enum(['coming', 'over', 'cancelled']),
-  /** The start time when the tickets were bought, if it has since changed. */
+  /** The start time at the time of purchase, if the performance has since been moved. */
   movedFrom: z.string().optional(),
   /** Why it was cancelled or postponed, in the manager's words. */
   reason: z.string().optional(),
@@ -82,7 +82,7 @@ const performance = z.object({
 })
 export type CustomerPerformance = z.infer<typeof performance>
 
-/** `code` is enough to collect or cancel the order, so it is sent only to the order's owner. */
+/** `code` is all that is needed to collect or cancel the order, so it is sent only to the order's owner. */
 const order = z.object({
   number: z.string(),
   code: z.string(),
@@ -105,7 +105,7 @@ const order = z.object({
   givenBackMinor: z.number(),
   /** The part of the refund that the counter issued as gift cards. */
   newGiftMinor: z.number().optional(),
-  /** The refunds still due, by how they will be paid. */
+  /** The refunds still due, grouped by how they will be paid. */
   dueBack: z.array(z.object({ way: z.enum(['counter', 'bank', 'shop']), amountMinor: z.number() })),
   mayCancel: z.boolean(),
 })
@@ -204,7 +204,7 @@ const acts = writes('audience')
  */
 export const audienceContract = {
   welcome: looks.output(welcome),
-  /** Every published event that has not ended, live. */
+  /** A live list of all published events that have not ended. */
   events: looks
     .input(z.strictObject({ resume }))
     .output(
@@ -234,9 +234,12 @@ export const audienceContract = {
   rejoin: acts
     .input(z.strictObject({ key: z.string().optional() }))
     .output(z.object({ key: z.string().optional() })),
-  /** The full state of this visit, at each change. */
+  /** Streams the full state of this visit whenever it changes. */
   visit: looks.output(eventIterator(visit)),
-  /** Signals that the customer is still there. Restarts the session timeout and, as often as the venue allows, the basket's. */
+  /**
+   * Signals that the customer is still there. Restarts the session timeout. Also restarts the basket's timeout, as often
+   * as the venue allows.
+   */
   stay: acts.input(nothing).output(done).errors(refusing('HELD_LONG_ENOUGH')),
   /** Ends the visit: releases the basket and signs the customer out. */
   leave: acts.input(nothing).output(done),
@@ -249,8 +252,8 @@ export const audienceContract = {
     .errors(refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT')),
   /**
    * Checks the printer's paper, charges the basket's total on the card terminal, and prints. Returns when all that is
-   * finished; `visit` reports the progress. After `not-paid`, the same places are put in a new basket if they are still
-   * available.
+   * finished; `visit` reports the progress. If the result is `not-paid`, the places are put in a new basket, provided
+   * that they are still available.
    */
   buy: acts
     .input(z.strictObject({ orderId: id, language: language.optional() }))
@@ -258,7 +261,7 @@ export const audienceContract = {
     .errors({ ...cannotOrder, ...refusing('WINDOW_CANNOT') }),
   /** Asks the card terminal to abort. The result of `buy` or `collect` shows whether that came too late. */
   stopPaying: acts.input(nothing).output(done),
-  /** Reserves the basket's places until `reservedUntilMs`. `hasSlip`: the foyer's printer has printed the code. */
+  /** Reserves the basket's places until `reservedUntilMs`. `hasSlip` is true if the foyer's printer has printed the code. */
   reserve: acts
     .input(z.strictObject({ orderId: id, language: language.optional() }))
     .output(order.extend({ hasSlip: z.boolean(), mailedTo: z.string().optional() }))
@@ -279,7 +282,10 @@ export const audienceContract = {
     .output(order)
     .errors({ ...cannotFind, ...refusing('ASK_AT_COUNTER') }),
 
-  /** Creates an account and signs in. If it `isUnconfirmed`, a code has been emailed. The page generates `operationId`. */
+  /**
+   * Creates an account and signs the customer in. If `isUnconfirmed` is set, a code has been emailed. The page generates
+   * `operationId`.
+   */
   register: acts
     .input(
       z.strictObject({
@@ -296,12 +302,15 @@ export const audienceContract = {
     .input(z.strictObject({ email: z.string().trim().max(254), password: presentPassword }))
     .output(profile)
     .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED', 'ACCOUNT_DISABLED', 'ACCOUNT_MERGED')),
-  /** Emails a code for `resetPassword` if the address belongs to a customer. The response does not reveal whether it does. */
+  /** Emails a code for `resetPassword` if the address belongs to a customer. The response is the same either way. */
   sendPasswordCode: acts
     .input(z.strictObject({ email: mailAddress, language: language.optional() }))
     .output(done)
     .errors(cannotSendCode),
-  /** Sets the password of the customer with this address, even if they had none, and signs in. Ends all their other sessions. */
+  /**
+   * Sets a password for the customer with this address, even if they had none before. Signs them in and ends all their
+   * other sessions.
+   */
   resetPassword: acts
     .input(
       z.strictObject({
@@ -340,7 +349,7 @@ export const audienceContract = {
     .input(z.strictObject({ eventId: id }))
     .output(done)
     .errors({ ...cannotEditList, ...refusing('ORDER_IS', 'IN_THE_PAST', 'DISK_FAILED') }),
-  /** An open offer goes to the next in line. */
+  /** Any open offer goes to the next customer in line. */
   leaveWaitingList: acts
     .input(z.strictObject({ eventId: id }))
     .output(done)
@@ -349,7 +358,7 @@ export const audienceContract = {
     .input(z.strictObject({ name: personName, phone: phoneNumber.optional(), language: language.optional() }))
     .output(profile)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** The order for the next performance comes first, followed by the rest, newest first. */
+  /** The order with the nearest upcoming performance is listed first. The rest follow, newest first. */
   purchases: looks
     .input(nothing)
     .output(z.object({ orders: z.array(order.extend({ canBeMailed: z.boolean() })) })),
@@ -364,7 +373,7 @@ export const audienceContract = {
     .output(done)
     .errors(refusing('NOT_FOUND')),
   subscriptions: looks.input(nothing).output(z.object({ subscriptions: z.array(subscription) })),
-  /** Subscribes to an event's news. With `limit`, also sends an alert when no more than that many places are left. */
+  /** Subscribes to news about an event. If `limit` is set, the customer is also alerted when that many places or fewer are left. */
   subscribe: acts
     .input(z.strictObject({ eventId: id, limit: z.number().int().min(0).max(1_000_000).optional() }))
     .output(done)

@@ -1,4 +1,7 @@
-/* The paths appended to the kiosk's address in links. Using a query string keeps the page at the root, where its files are. */
+/*
+ * Paths to append to the kiosk's address in links. They use a query string so that the page stays at the root, where its
+ * files are.
+ */
 
 /** Opens one event's page. */
 export const eventPath = (eventId: string): string => `/?event=${encodeURIComponent(eventId)}`

@@ -8,8 +8,8 @@ export const audienceRefusals = {
     data: z.looseObject({ why: z.enum(['no-card-terminal', 'no-paper', 'busy']) }),
   },
   /**
-   * `of` names the limit: per basket, per customer's reservations, or for all self-service customers of an event.
-   * `reserved`: the places that this customer has already reserved.
+   * `of` says which limit was reached: the one for a basket, for a customer's reservations, or for all self-service
+   * customers of an event. `reserved` counts the places that this customer has already reserved.
    */
   TOO_MANY_PLACES: {
     status: 409,

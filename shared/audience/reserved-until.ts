@@ -1,7 +1,7 @@
 import { businessDays } from '../base/business-day'
 import type { KioskRules } from './audience'
 
-/** The counter needs this long before the start to resell uncollected tickets. */
+/** The time that the counter needs before a performance to resell uncollected tickets. */
 const beforeStartMs = 30 * 60_000
 
 interface VenueTime {
@@ -10,7 +10,7 @@ interface VenueTime {
   businessDayStartsAt?: string | undefined
 }
 
-/** When a customer's reservation of these tickets expires, if it is made at `nowMs`. Based on its earliest performance. */
+/** The expiry time of a customer's reservation made at `nowMs`. It depends on the earliest performance among the tickets. */
 export function reservedUntilMs(
   { rules, timeZone = 'UTC', businessDayStartsAt }: VenueTime,
   lines: readonly { eventStart: string }[],

@@ -7,11 +7,11 @@ interface AwaitedTill {
   isPaperDue?: boolean | undefined
 }
 
-/** Whether a terminal last compared its journal with a different cluster, or with this one before it lost data. */
+/** Whether a terminal's journal was last compared with a different cluster, or with this cluster before it lost data. */
 export const isAwaited = ({ comparedWith }: AwaitedTill, clusterId: string): boolean =>
   comparedWith !== undefined && comparedWith !== clusterId
 
-/** Whether an admin has stopped waiting for a till, and it has not come back since. */
+/** Whether an admin has stopped waiting for a till and the till has not come back since. */
 export const isGivenUp = ({ comparedWith, isPaperDue, paperReadIn }: AwaitedTill): boolean =>
   comparedWith === undefined && (isPaperDue === true || paperReadIn !== undefined)
 

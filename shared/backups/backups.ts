@@ -49,12 +49,13 @@ export const verifiedBackup = z.looseObject({
   revision: z.number().int(),
   bytes: z.number().int(),
   keys: z.number().int(),
-  /** When the oldest backup in that folder was taken. The tills' journals go back this far. */
+  /** The time of the oldest backup in the terminal's backup folder. The tills' journals go back this far. */
   oldestAt: instant.optional(),
 })
 
 /**
- * The cluster's last restore: when, by whom, and the backup's time. `aside`: where that terminal keeps the old data.
+ * The cluster's last restore: when it happened, who ran it and when the backup was taken. `aside` is where the restoring
+ * terminal keeps the old data.
  */
 export const restoredCluster = z.looseObject({
   at: instant,

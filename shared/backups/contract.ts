@@ -27,7 +27,7 @@ export const backup = z.looseObject({
   /** The backup's file name. */
   name: z.string(),
   takenAt: instant,
-  /** The till that took it. */
+  /** The till that took the backup. */
   terminalId: id,
   /** The venue that the backup belongs to. */
   ownerId: id,
@@ -47,7 +47,7 @@ export type BackupTask = z.infer<typeof backupTask>
 
 const backupsState = z.looseObject({
   folder: backupFolder,
-  /** Whether a folder that an admin chose is on the same disk as the till's data. Absent if that is not known. */
+  /** Whether the folder chosen by an admin is on the same disk as the till's data. Absent if unknown. */
   isOnOwnDisk: z.boolean().optional(),
   /** The venue that this cluster belongs to; absent before its first backup. */
   ownerId: id.optional(),
@@ -83,7 +83,7 @@ const decidesOnTill = writes('admin')
 
 /** Backing up and restoring the whole cluster. */
 export const backupsContract = {
-  /** The state of the backups, now and at each change. */
+  /** Streams the current state of the backups and every change to it. */
   state: reads('admin').output(eventIterator(backupsState)),
   /** Returns once the backup has begun; `state` reports its progress. */
   backUp: writes('admin').output(z.looseObject({})),
@@ -99,16 +99,16 @@ export const backupsContract = {
     .input(z.strictObject({ operationId: id, folder: typedPath.nullable() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'FOLDER_UNWRITABLE', 'BAD_PATH')),
-  /** The restore command for each node's machine, for a cluster that no till runs. */
+  /** The restore command to run on each node's machine, when the cluster is not run by a till. */
   commands: reads('admin')
     .input(named)
     .output(z.array(z.looseObject({ node: z.string(), command: z.string() })))
     .errors(refusing('NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** The missing sales, and the tills that may have more missing sales, now and at each change. */
+  /** Streams the missing sales and the tills that may have more of them. */
   missing: reads('cashier').output(eventIterator(missingSales)),
   /** Stops waiting for a till that will not come back to compare its sales. */
   giveUpTill: decidesOnTill,
-  /** Confirms that such a till's sales have been re-entered from its printed documents. */
+  /** Confirms that the sales of a till that will not come back have been re-entered from its printed documents. */
   confirmReentry: decidesOnTill,
   /** Gives up everything that is missing from this record's order, releases its places and lifts its locks. */
   settleLost: writes('admin')

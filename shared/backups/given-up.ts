@@ -1,6 +1,9 @@
 import type { LostSale } from './lost-sale'
 
-/** One record for each decision to give up an order's missing data. Prefers the sale's own record, if that was missing too. */
+/**
+ * Returns one record for each decision to give up an order's missing data. If the sale itself was missing too, its record
+ * is preferred.
+ */
 export function givenUpAmong(all: readonly LostSale[]): LostSale[] {
   const decisions = new Map<string, LostSale>()
   for (const sale of all) {

@@ -13,7 +13,7 @@ export const leftOpen = z.looseObject({
   lostTills: z.array(z.string()).optional(),
   skippedZ: skipped,
   skippedMovements: skipped.optional(),
-  /** The last order, receipt and invoice numbers that a previous computer issued under a till's id. */
+  /** The last order, receipt and invoice numbers issued under a till's id by the computer that had the id before. */
   skippedPapers: z.array(z.string()).optional(),
   /** Cash whose shift is neither open nor closed. */
   strayCash: z.array(z.object({ shift: z.number(), amountMinor: z.number(), currency: z.string() })),
@@ -58,7 +58,7 @@ export function leftOpenIn(
   ]
 }
 
-/** `waiting` ends once the tills have been started and an admin has decided. `gaps` are permanent. */
+/** The status is `waiting` until the tills have been started and an admin has made the decisions. `gaps` is permanent. */
 export function statusOf(open: LeftOpen | undefined): 'waiting' | 'gaps' | undefined {
   if (!open) return undefined
   if (open.tills.length + open.sales.length + open.conflicts > 0) return 'waiting'

@@ -21,12 +21,11 @@ export const leftOver = z.looseObject({
 export type LeftOver = z.infer<typeof leftOver>
 
 /**
- * A sale, or a step on an order, that a terminal's journal records as complete but that is missing from the cluster,
- * because an older backup was restored or the nodes lost data. Its places are blocked from sale until it is recovered or
- * given up.
+ * A sale, or a step on an order, that is complete in a terminal's journal but missing from the cluster. This happens when
+ * an older backup is restored or the nodes lose data. Its places are blocked from sale until it is recovered or given up.
  */
 export const lostSale = z.looseObject({
-  /** The id of the lost order or step. For a step's second order, it is followed by a dot and that order's id. */
+  /** The id of the lost order or step. If a step affects a second order, a dot and that order's id are appended. */
   lostId: id,
   terminalId: id,
   number: z.string().max(40),
@@ -37,16 +36,19 @@ export const lostSale = z.looseObject({
   status: orderState,
   at: instant,
   currency,
-  /** The amount that the customer paid, or owes for a reservation. For a step, the amount that it moved. */
+  /** The amount that the customer paid, or owes for a reservation. For a step, the amount that changed hands. */
   totalMinor: amountMinor,
-  /** The customer's tickets, such as `A Recital, Row A, seat 4`; only the first ones if there are many. */
+  /** The customer's tickets, such as `A Recital, Row A, seat 4`. A long list is truncated. */
   places: z.array(z.string()),
   /** The start of each place's performance. Earlier releases did not store this. */
   starts: z.array(z.string()).optional(),
   tickets: z.number().int().min(0),
   buyer: nameId.optional(),
   customerName: z.string().max(80).optional(),
-  /** Who resolved the lost sale. `broughtBack`: the order was recreated as it was. `isUnbooked`: its money is in no Z report. */
+  /**
+   * Who resolved the lost sale. `broughtBack` means that the order was recreated as it was. `isUnbooked` means that its
+   * money is not in any Z report.
+   */
   settled: z
     .looseObject({
       at: instant,
@@ -54,15 +56,15 @@ export const lostSale = z.looseObject({
       broughtBack: z.boolean().optional(),
       isUnbooked: z.boolean().optional(),
       /**
-       * The recovered card payments and refunds, with where and when they were made. All of a recovery's card
-       * transactions are stored on one record.
+       * The recovered card payments and refunds, including where and when they were made. One record holds all the card
+       * transactions from a recovery.
        */
       cards: z
         .array(
           z.looseObject({ terminalId: id, day: businessDay, at: instant, amountMinor: z.number().int() }),
         )
         .optional(),
-      /** The same in all records that were given up together. Absent if no journal had the order. */
+      /** Records that were given up together share the same value. Absent if no journal had the order. */
       left: leftOver.optional(),
     })
     .optional(),
@@ -73,14 +75,20 @@ export type LostSale = z.infer<typeof lostSale>
 export const missingSales = z.looseObject({
   /** The lost sales that still need a decision, newest first. */
   sales: z.array(lostSale),
-  /** One entry for each decision to give up a sale or steps, since those customers may still turn up. Absent if empty. */
+  /**
+   * One entry for each decision to give up a sale or steps. They are listed because the customers may still turn up.
+   * Absent if empty.
+   */
   givenUp: z.array(lostSale).optional(),
   /** The other unrecoverable changes that still need a decision. Amounts are omitted, because cashiers do blind counts. */
   conflicts: z.array(conflict),
   locks: z.array(lock),
   /** Tills that may have more lost sales: they have not yet compared their journal with the cluster. */
   tills: z.array(z.looseObject({ terminalId: id, name: z.string() })),
-  /** Tills that an admin has stopped waiting for, until their sales are re-entered from paper. Absent if there are none. */
+  /**
+   * Tills that an admin has stopped waiting for. Each is listed until its sales are re-entered from printed documents.
+   * Absent if there are none.
+   */
   toReenter: z.array(z.looseObject({ terminalId: id, name: z.string() })).optional(),
   /** When the backup was restored. Present while either list of tills is not empty. */
   restoredAt: z.string().optional(),

@@ -39,7 +39,7 @@ export const conflict = z.looseObject({
   money: z.looseObject({ amountMinor: z.number().int(), currency }).optional(),
   /** For a cash movement: whether the cash went into or out of its drawer. */
   moved: z.looseObject({ kind: movementKind, way: z.enum(['in', 'out']) }).optional(),
-  /** From its audit record, if it had one. */
+  /** Taken from the change's audit record, if there was one. */
   terminalId: id.optional(),
   actor: z.string().optional(),
   action: z.string().optional(),

@@ -10,11 +10,11 @@ import { backupFile, restorePreview, restoreProgress } from './restoring'
 const done = z.looseObject({})
 const chosen = z.strictObject({ folder: backupFolder, name: z.string().max(255) })
 
-/** The data on a local node's disk. `older`: an earlier copy of its own data; `another`: another node's data. */
+/** The data on a local node's disk. `older` is an earlier copy of the node's own data, and `another` is another node's data. */
 const nodeCopy = z.looseObject({
   name: z.string(),
   data: z.enum(['whole', 'none', 'older', 'another']),
-  /** When the node last wrote; absent if it has no data. */
+  /** The time of the node's last write; absent if it has no data. */
   writtenAt: instant.optional(),
   /** How many of this till's latest sales the node never received; absent if unknown. */
   lacks: z.number().optional(),
@@ -22,9 +22,9 @@ const nodeCopy = z.looseObject({
 export type NodeCopy = z.infer<typeof nodeCopy>
 
 /**
- * Recovery for a till whose own nodes do not start. Signing in is impossible in that state, so anyone at the till may
- * make these calls while it lasts. The restore calls are also available in a venue without staff, and to an admin of a
- * running venue. Nothing is ever deleted: the old data is moved aside.
+ * Recovery for a till whose own nodes do not start. Nobody can sign in then, so anyone at the till is allowed to make
+ * these calls. The restore calls are also available in a venue that has no staff, and to an admin of a running venue.
+ * Nothing is ever deleted: the old data is moved aside.
  */
 export const rescueContract = {
   /** The data of each node, the most up to date first. */
@@ -47,17 +47,17 @@ export const rescueContract = {
     .input(chosen.extend({ key: z.string().max(100) }))
     .output(chosen.loose())
     .errors(refusing('RESCUE_FAILED', 'NOT_OWN_CLUSTER')),
-  /** Does a dry run of a restore, and reports what the backup is missing and how much of that can be recovered. */
+  /** Does a dry run of a restore. Reports what is missing from the backup and how much of it can be recovered. */
   preview: reads('anyone')
     .input(chosen)
     .output(restorePreview)
     .errors(refusing('RESCUE_FAILED', 'NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Rebuilds all nodes from a backup. Returns once that has begun. */
+  /** Rebuilds all nodes from a backup. Returns as soon as the rebuild has begun. */
   restore: writes('anyone')
     .input(chosen.extend({ restoreId: id.optional() }))
     .output(done)
     .errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY', 'NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Uses the restore's id, known only to the page that started it, because a restore may end that page's session. */
+  /** A restore may end the session of the page that started it, so this call takes the restore's id, which only that page knows. */
   progress: reads('anyone')
     .input(z.strictObject({ restoreId: id }))
     .output(restoreProgress)

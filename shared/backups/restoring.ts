@@ -30,7 +30,7 @@ const lacked = z.looseObject({
   count: z.number(),
   /** How many of the missing items this till's journals can recover. */
   back: z.number(),
-  /** Payments less refunds, in minor units by currency. */
+  /** Payments minus refunds, in minor units, keyed by currency. */
   money: z.record(z.string(), z.number()),
 })
 export type Lacked = z.infer<typeof lacked>
@@ -46,7 +46,7 @@ export const restorePreview = z.looseObject({
   replaces: z.looseObject({ houseName: z.string().optional() }).optional(),
   /** Below format version 5, only sales are recovered. */
   comesBack: z.enum(['changes', 'sales']),
-  /** The source of `lacks`: the running venue, only this computer's journals, or none. */
+  /** Where the `lacks` data comes from: the running venue, this computer's journals only, or nowhere. */
   knownFrom: z.enum(['house', 'journal', 'nothing']),
   lacks: z.array(lacked),
   /** The backup has changes that the running venue lacks, because the venue was restored from an older backup. */
@@ -69,7 +69,7 @@ export const restoreProgress = z.discriminatedUnion('is', [
     toDecide: z.number(),
     /** The names of the tills that have not compared their journals yet. */
     awaited: z.array(z.string()),
-    /** How many emails may already have been sent, and are held in the outbox for a manual decision. */
+    /** The number of emails that may already have been sent. They are held in the outbox for a manual decision. */
     uncertainMail: z.number().optional(),
   }),
 ])

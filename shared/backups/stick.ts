@@ -3,7 +3,7 @@ import { instant } from '../events/event'
 
 /** Off-site backups on a USB drive. */
 export const stick = z.looseObject({
-  /** Thirty digits in groups of five. Decrypts all of this venue's USB backups. */
+  /** The key that decrypts all this venue's USB backups: thirty digits in groups of five. */
   stickKey: z.string(),
   last: z.looseObject({ at: instant, folder: z.string() }).optional(),
 })

@@ -30,7 +30,7 @@ it('starts a day only once, even at a repeated or skipped local time', () => {
   const berlin = businessDays('Europe/Berlin', '02:30')
   const daysAt = (...times: string[]) =>
     times.map(time => berlin(Date.parse(time)).day - dayOf(time.slice(0, 10)))
-  // At 01:00 UTC the clocks go back from three to two, and in March forward from two to three.
+  // At 01:00 UTC the clocks go back from three to two. In March they go forward from two to three.
   expect(daysAt('2026-10-25T00:29Z', '2026-10-25T00:30Z', '2026-10-25T01:00Z', '2026-10-25T01:29Z')).toEqual([
     -1, 0, 0, 0,
   ])

@@ -8,10 +8,10 @@ const dayParts: readonly [string, number, number][] = [
   ['evenings?|eves?|abends?', 16, 24],
 ]
 
-/** The source of a regular expression for any of those words. */
+/** A regular expression source that matches any word in `dayParts`. */
 export const dayPart = `(?:in the )?(?:${dayParts.map(([words]) => words).join('|')})`
 
-/** The source of a regular expression for twelve o'clock in words. */
+/** A regular expression source that matches the words for noon. */
 export const noon = '(?:12(?:[:.]00)?\\s*(?:uhr\\s*)?)?(?<!\\p{L})(?:noon|midday|mittags)'
 
 /** Hardly anything begins before this hour, so `7.30` more likely means the evening. */
@@ -20,11 +20,11 @@ const firstUsualHour = 9
 export interface ClockTime {
   /** `07:30` */
   time: string
-  /** `19:30`, unless a word or a leading zero has ruled that out. */
+  /** The later reading, such as `19:30`. Absent if a word or a leading zero rules it out. */
   orLater?: string | undefined
 }
 
-/** @returns undefined if there is no such time, or it is not in the named `part` of the day */
+/** @returns undefined if the time does not exist or falls outside the named `part` of the day */
 export function clockTime({
   hour = '',
   minute = '00',

@@ -21,7 +21,7 @@ export function countries() {
   return known
 }
 
-/** Accepts a name or city, but no abbreviations, because the runtime reads BST as Bangladesh and GMT has no summer time. */
+/** Accepts a zone name or a city. Abbreviations are rejected: the runtime reads BST as Bangladesh, and GMT has no summer time. */
 export function typedTimeZone(typed: string): string | undefined {
   const name = typed.trim()
   const plain = (text: string) =>

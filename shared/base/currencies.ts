@@ -31,7 +31,7 @@ export const currencyCodes = [...decimals.keys()].sort()
 /** How many decimals a stored amount has: 2 for EUR, 0 for JPY. Not taken from the runtime, since runtimes disagree. */
 export const currencyDigits = (code: string): number => decimals.get(code) ?? 2
 
-/** The notes that customers hand over, in whole units. */
+/** The banknotes that customers hand over, in whole units. */
 const notes: Record<string, readonly number[]> = {
   AUD: [5, 10, 20, 50, 100],
   BRL: [5, 10, 20, 50, 100, 200],

@@ -15,7 +15,7 @@ const daysAhead = new Map([
   ['tomorrow', 1],
 ])
 
-/** Tests a day on which an event runs (`2026-12-26`) and its start time (`19:30`). */
+/** A test on one of an event's days (`2026-12-26`) and its start time (`19:30`). */
 type DayTimePredicate = (day: string, time: string) => boolean
 
 const dayAfter = (day: string, days: number) =>
@@ -73,14 +73,14 @@ export function daysNamed(typed: string, nowMs: number, timeZone: string) {
       start: string
       end?: string | undefined
     }): boolean {
-      // Words in the event's name are not dates: in "Need You Tonight 2023", only the year is.
+      // Words in the event's name do not count as dates. In "Need You Tonight 2023", only the year counts.
       const inName = name.split(/[\s,]+/).map(joined)
       const tests = dayWords.flatMap(({ word, test }) => (inName.includes(word) ? [] : test))
       const [first = '', time = ''] = local(Date.parse(start))
       const [lastNight = ''] = local(Date.parse(end) - nightMs)
       const isRunning = Date.parse(start) <= nowMs && nowMs < Date.parse(end)
       const last = [first, lastNight, isRunning ? today : ''].sort().at(-1) ?? first
-      // A year covers every day that a word can name.
+      // Checking one year is enough to cover every day that a word can name.
       for (let n = 0; n <= 366 && dayAfter(first, n) <= last; n++)
         if (tests.every(test => test(dayAfter(first, n), time))) return true
       return false

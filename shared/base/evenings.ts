@@ -6,7 +6,7 @@ const isSmallHour = (local: string) => local.slice(11) < '05:00'
 const hourMs = 3_600_000
 const later = (local: string, days: number) => laterOnClock(local, days * 24 * hourMs)
 const isEvening = (local: string) => local.slice(11) >= '17:00'
-/** `10.30` may be morning or evening. */
+/** A time such as `10.30` could be in the morning or the evening. */
 const isUnmarked = (typed: string) => /^(9|1[012])([:.]\d\d)?$/.test(typed.trim())
 
 export const isTimeAlone = (typed: string): boolean =>
@@ -21,14 +21,15 @@ export function onEveningOf(near: string, read: string): string {
 /** For a show after midnight, a date typed without a time means the night that follows that day. */
 export const onNightOfDay = (read: string): string => later(read, Number(isSmallHour(read)))
 
-/** Typing `9.45` over an evening start time keeps it in the evening. */
+/** When the user replaces an evening start time with `9.45`, the time stays in the evening. */
 export const overStart = (read: string, typed: string, before: string): string =>
   isUnmarked(typed) && isEvening(before) && read.slice(11) < '12:00' ? laterOnClock(read, 12 * hourMs) : read
 
 /**
- * Resolves a time typed without a date, relative to a start. An end is the first such time after the start, and the close
- * of sales is the nearest one.
- * @param read the parsed time, on the field's previous date. It is left unchanged if that is another day of a festival.
+ * Resolves a time typed without a date, relative to a start. For `end`, picks the first occurrence after the start. For
+ * `salesUntil`, picks the nearest occurrence.
+ * @param read the parsed time, on the field's previous date. It is left unchanged if that date is another day of a
+ * festival.
  */
 export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
   if (read.slice(0, 10) !== start.slice(0, 10)) return read

@@ -1,6 +1,6 @@
 import { nationalNumber } from './national-number'
 
-/** Letters that Unicode does not decompose, as people type them on a keyboard that lacks them. */
+/** Letters that Unicode does not decompose, mapped to what people type when their keyboard lacks them. */
 const plainLetters: Record<string, string> = {
   ø: 'o',
   ł: 'l',
@@ -17,7 +17,10 @@ const plainLetters: Record<string, string> = {
 }
 const unusual = new RegExp(`[${Object.keys(plainLetters).join('')}]`, 'g')
 
-/** Normalises a text for searching: lower case, no accents, one space for anything but letters and digits. */
+/**
+ * Normalises text for searching: converts to lower case, strips accents, and replaces everything except letters and
+ * digits with single spaces.
+ */
 export function folded(text: string): string {
   if (/^[a-zA-Z\d]*$/.test(text)) return text.toLowerCase()
   return text
@@ -29,7 +32,7 @@ export function folded(text: string): string {
     .trim()
 }
 
-/** `folded` without spaces: `XMAS-2026 nk` is `xmas2026nk`. Two codes with the same result are the same code. */
+/** Like `folded`, but without spaces: `XMAS-2026 nk` becomes `xmas2026nk`. Codes that give the same result count as equal. */
 export const joined = (text: string): string => folded(text).replaceAll(' ', '')
 
 const twoLetters: Record<string, string> = { ä: 'ae', ö: 'oe', ü: 'ue', ø: 'oe', å: 'aa' }
@@ -41,7 +44,7 @@ function spellings(text: string): string[] {
   return other === own ? [own] : [own, other]
 }
 
-/** Each word of a name joined with the words after it, so that both `oconnor` and `connor` find O’Connor. */
+/** Joins each word of a name with the words after it, so that both `oconnor` and `connor` find O’Connor. */
 export function wordsOnwards(name: string, most = 6): string[] {
   return spellings(name).flatMap(spelled => {
     const words = folded(spelled).split(' ')
@@ -64,7 +67,7 @@ const withMac = (word: string): string[] => [
 /** Customers may give a title that is not on their order. */
 const titleFirst = /^\s*(?:(?:mrs?|ms|miss|dr|prof|herrn?|frau)\.?\s+)+(?=\p{L})/iu
 
-/** The text that `seeker` searches. Email addresses and usernames match only by prefix. */
+/** Builds the text that `seeker` searches. Email addresses and usernames match only by prefix. */
 export function searchText(
   name: string,
   {
@@ -84,7 +87,7 @@ export function searchText(
 /** The end of a telephone number is the same with or without the country code. */
 const phoneEndDigits = 8
 
-/** Finds typed digits in the telephone number of a `searchText`. Undefined if something else was typed. */
+/** A pattern that finds the typed digits in a `searchText`'s telephone number. Undefined if the input is not digits. */
 function phonePattern(typed: string): RegExp | undefined {
   const [, zeros, digits] = /^(0*)([1-9]\d{2,})$/.exec(joined(typed)) ?? []
   if (digits === undefined) return undefined

@@ -1,7 +1,7 @@
 /**
- * How the browser host proves to an open page that it is the page's own till, before the page sends its key. This is
- * needed because another program may have taken the port. The page sends a challenge with its request for `/`, and the
- * response carries the hexadecimal HMAC-SHA-256 of `text` under the key.
+ * Before an open page sends its key, the browser host must prove that it is the page's own till, because another program
+ * may have taken the port. The page sends a challenge with its request for `/`. The response carries the hexadecimal
+ * HMAC-SHA-256 of `text`, computed with the key.
  */
 export const hostProof = {
   challengeHeader: 'x-ticketcd-challenge',

@@ -9,6 +9,6 @@ export const languages = Object.keys(languageNames) as Language[]
 
 export const language = z.enum(languages)
 
-/** The supported language for a tag such as `de-AT`. Undefined for any other, including languages added in a later release. */
+/** The supported language for a tag such as `de-AT`. Undefined if it is unsupported, such as one added in a later release. */
 export const knownLanguage = (tag: string | null | undefined): Language | undefined =>
   languages.find(language => language === tag?.split('-')[0])

@@ -17,7 +17,7 @@ export function instantAt(local: string, timeZone: string): number | undefined {
   return [before, after].find(instant => localAt(instant, timeZone) === local) ?? before
 }
 
-/** A local time in milliseconds, ignoring clock changes; NaN for any other text. */
+/** Converts a local time to milliseconds, ignoring clock changes. Returns NaN for invalid text. */
 export const onClock = (local: string): number =>
   /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(local) ? Date.parse(`${local}Z`) : Number.NaN
 
@@ -38,7 +38,7 @@ export function isSkipped(local: string, timeZone: string): boolean {
   return instant !== undefined && localAt(instant, timeZone) !== local
 }
 
-/** `2026-11-20T19:30`: what a clock in `timeZone` shows at an instant (epoch milliseconds). */
+/** The local time in `timeZone` at an instant (epoch milliseconds), such as `2026-11-20T19:30`. */
 export function localAt(instant: number, timeZone: string): string {
   return new Date(instant + clockOffsetMs(instant, timeZone)).toISOString().slice(0, 16)
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** Node and browsers both have it, but shared code is compiled without their types. */
+/** Node and browsers both have `URL`, but shared code is compiled without their types. */
 declare const URL: { canParse(url: string): boolean; new (url: string): { hostname: string } }
 
 const word = String.raw`[^\s\p{C}@<>()[\],;:"\\.]+`
@@ -17,8 +17,8 @@ export function withPlainDomain(address: string): string {
 }
 
 /**
- * The shared schema for email addresses: a single address without a display name, containing nothing that could end a
- * header or start a second address. Unicode and Punycode domains give the same result.
+ * The shared schema for email addresses. It accepts a single address without a display name, and rejects anything that
+ * could end a header or start a second address. Unicode and Punycode domains give the same result.
  */
 export const mailAddress = z
   .string()

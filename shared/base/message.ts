@@ -5,7 +5,7 @@ const coded = z.object({
   code: z.string(),
   /** The arguments (names, numbers and other messages), in the order that the catalogue expects. */
   data: z.array(z.unknown()),
-  /** The English text is included so that pages need no English catalogue for it, and so that logs can print it. */
+  /** The English text is included so that logs can print it and pages need no English message catalogue. */
   english: z.string(),
 })
 export type Coded = z.infer<typeof coded>

@@ -4,7 +4,7 @@ import { currencyDigits, notesMinor } from './currencies'
 /** An amount in the currency's smallest unit (cents), never negative. Capped so that sums stay exact integers. */
 export const amountMinor = z.number().int().min(0).max(1_000_000_000_000)
 
-/** The price of one ticket, or the fee on one. Capped so that the largest group's total is still a valid amount. */
+/** The price of one ticket, or its fee. Capped so that the total for the largest group is still a valid amount. */
 export const priceMinor = amountMinor.max(250_000_000)
 
 /** ISO 4217 code. */
@@ -90,8 +90,8 @@ export function formatMoney(
 }
 
 /**
- * Up to `count` amounts that a customer is likely to hand over for `totalMinor`, for the quick tender buttons. Each is
- * the total rounded up to a banknote. They are in ascending order, and all above the total.
+ * The amounts for the quick tender buttons: up to `count` amounts that a customer is likely to hand over. Each is
+ * `totalMinor` rounded up to a banknote. They are in ascending order, and all exceed the total.
  */
 export function likelyTenders(totalMinor: number, code: string, count = 3): number[] {
   if (totalMinor <= 0) return []

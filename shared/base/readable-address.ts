@@ -1,7 +1,7 @@
 import { toUnicode } from 'nodemailer/lib/punycode'
 import { withPlainDomain } from './mail-address'
 
-/** A mixed-script name can impersonate another, so browsers do not decode it either. */
+/** A mixed-script name can impersonate another name. Browsers do not decode such names either. */
 const mixesScripts = (label: string) =>
   /\p{sc=Latin}/u.test(label) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(label)
 
@@ -15,7 +15,7 @@ export function readableAddress(address: string | undefined) {
       const isSame = withPlainDomain(`a${domain}`) === `a${stored.toLowerCase()}`
       return isSame && !domain.split('.').some(mixesScripts) ? domain : stored
     } catch {
-      // The name only looks encoded.
+      // The name looks encoded but is not.
       return stored
     }
   })

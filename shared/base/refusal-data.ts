@@ -8,12 +8,12 @@ export const takenPlace = z.looseObject({
   slot: z.number(),
   placeLabel: z.string(),
   state: z.enum(['hold', 'reservation', 'sale', 'block']),
-  /** The terminal that claimed it, such as `T02`; absent for a block. */
+  /** The terminal that claimed the slot, such as `T02`; absent for a block. */
   terminalId: z.string().optional(),
   sellerName: z.string().optional(),
   /** For a block: the reason that was given. */
   reason: z.string().optional(),
-  /** Set if this place is a rival of the requested one. Identifies the requested place, which this claim makes unavailable. */
+  /** Set if this place is not the requested one, but makes it unavailable. Identifies the requested place. */
   ends: z.looseObject({ slot: z.number(), placeLabel: z.string() }).optional(),
 })
 export type TakenPlace = z.infer<typeof takenPlace>

@@ -62,7 +62,7 @@ export const callRefusals = {
   LOCKED_AFTER_RESTORE: { status: 503, data: z.looseObject({ kind: lockedKind }) },
   OUTCOME_UNKNOWN: { status: 504, data: z.looseObject({ isFull: z.boolean().optional() }) },
   STORAGE_FULL: { status: 507, data: none },
-  /** Etcd rejected the account or the request itself; a retry would fail too. */
+  /** etcd rejected the account or the request itself; a retry would fail too. */
   CLUSTER_REFUSED: { status: 502, data: z.looseObject({ why: z.enum(['not-allowed', 'not-accepted']) }) },
   UPDATE_NEEDED: { status: 409, data: z.looseObject({ key: z.string() }) },
   /** The value to be stored needs a higher data format version than the venue has. */

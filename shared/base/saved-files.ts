@@ -1,4 +1,7 @@
-/** The file types that a page may save, as a map from extension to MIME type. The desktop application refuses all others. */
+/**
+ * The file types that a page is allowed to save, mapped from extension to MIME type. The desktop application refuses all
+ * others.
+ */
 export const fileTypes = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',
@@ -24,7 +27,7 @@ export type FilePurpose = 'shown' | 'saved'
 export const downloadAddress = (blobAddress: string, purpose: FilePurpose, name: string): string =>
   `${blobAddress}#purpose=${purpose}&name=${encodeURIComponent(name)}`
 
-/** The name's extension, if a page may save that type of file. */
+/** The name's extension, if a page is allowed to save that type of file. */
 export function endingOf(name: FileName): FileEnding
 export function endingOf(name: string): FileEnding | undefined
 export function endingOf(name: string): string | undefined {

@@ -1,6 +1,6 @@
 import { folded } from './folded'
 
-/** Spellings that sound the same through a box office window, in the order in which they are replaced. */
+/** Spellings that sound the same through a box office window. The replacements are applied in this order. */
 const alike: readonly (readonly [RegExp, string])[] = [
   [/^(?:ma?c|o )\s*/, ''],
   [/^kn/, 'n'],

@@ -25,8 +25,8 @@ const welcome = z.looseObject({
   goods: goodsOnSale.optional(),
   languages: venueLanguages.optional(),
   /**
-   * The venue is on this release's data format version, or will upgrade automatically. Otherwise an admin must enable the
-   * new features.
+   * Whether the venue is on this release's data format version or will upgrade automatically. If not, an admin must
+   * enable the new features.
    */
   isSwitchedOn: z.boolean().optional(),
   cardDevice: cardDeviceKind.optional(),
@@ -46,7 +46,7 @@ const node = z.looseObject({
   problem: z.string().optional(),
   /** The problem as a code, if a connection test identified it. */
   cause: connectionProblem.optional(),
-  /** The problems of a node that is reachable. */
+  /** Problems found on a reachable node. */
   findings: z.array(finding).optional(),
 })
 
@@ -62,8 +62,8 @@ export const terminalStatus = z.looseObject({
    * - `refused`: the cluster responds, but does not let this terminal write.
    * - `disk-full`, `disk-failed`: this terminal cannot write sales to the journal on its own disk.
    * - `recovering`: changes made after the restored backup are being replayed.
-   * - `kept-out`: no node accepts this terminal. At start-up, `nodes` gives the reason; later, it means that an admin has
-   * revoked its access.
+   * - `kept-out`: no node accepts this terminal. At start-up, `nodes` gives the reason. After start-up, the cause is that
+   * an admin has revoked the terminal's access.
    */
   phase: z.enum([
     'starting',
@@ -87,20 +87,21 @@ export const terminalStatus = z.looseObject({
   nodes: z.array(node),
   confirmMs: z.number().optional(),
   revision: z.number(),
-  /** The revision at which `welcome` last changed. Fetch `welcome` again when this changes. */
+  /** The revision at which `welcome` last changed. A new value means that `welcome` must be fetched again. */
   welcomeRevision: z.number(),
   syncedAt: z.string().optional(),
   /** The number of unreadable values in the cluster. Admins can see the list. */
   unreadable: z.number(),
   /**
-   * The terminals, possibly including this one, whose clock differs from the median; negative means behind. If it is
-   * unclear which clock is right, lists the terminals that differ from this one instead, and by how much.
+   * The terminals whose clock differs from the median, possibly including this terminal. A negative value means that the
+   * clock is behind. If it is unclear which clock is right, the differences are measured from this terminal's clock
+   * instead.
    */
   clockDeviations: z
     .array(z.looseObject({ terminalId: z.string(), aheadMs: z.number(), isSure: z.boolean() }))
     .default([]),
   /**
-   * The terminal whose application runs the nodes, and stops them when it exits. `isClosed`: that application has been
+   * The terminal whose application runs the nodes and stops them on exit. `isClosed` is true if that application has been
    * closed. Absent if the nodes run independently.
    */
   nodesAt: z.looseObject({ terminalId: z.string(), isClosed: z.boolean() }).optional(),

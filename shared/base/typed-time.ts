@@ -31,7 +31,10 @@ const dayForms: readonly [RegExp, (parts: TimeMatchGroups, today: DateParts) => 
   [weekdayName, named],
 ]
 
-/** The parsed value, or the question to ask first: morning or evening, or whether the weekday or the date is meant. */
+/**
+ * The parsed value, or a question to ask first: whether the user means morning or evening, or whether they mean the
+ * weekday or the date.
+ */
 type ParsedTime =
   | { local: string; hasTime: boolean }
   | { ask: 'half'; time: string; orLater: string }
@@ -79,7 +82,7 @@ export function withClockTime(typed: string, hasDay: boolean): string {
   )
 }
 
-/** Extracts the day from `text`, and the weekday of `Sat 26 Dec`. The rest may be a time. */
+/** Extracts the day from `text`, along with any weekday, as in `Sat 26 Dec`. The remaining text may be a time. */
 function readDay(text: string, today: DateParts) {
   for (const [form, read] of dayForms) {
     const match = form.exec(text)

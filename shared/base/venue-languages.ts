@@ -4,16 +4,18 @@ import { knownLanguage, type Language } from './language'
 export const ownNamesAtMost = 1_000
 
 const name = z.string().trim().min(1).max(200)
-/** Any tag, since a later release may have more languages. */
+/** Accepts any tag, since a later release may have more languages. */
 const tag = z.string().max(20)
 
-/** The venue's translation of the name of an area, ticket, price or event: `Stalls` is `Parkett` in `de`. */
+/** The venue's translation of an area, ticket, price or event name. For example, `Stalls` is `Parkett` in `de`. */
 export const ownName = z.object({ language: tag, name, text: name })
 export type OwnName = z.infer<typeof ownName>
 
 /**
- * The language for receipts, invoices and exports, the default language for tickets (a sale can override it), and the
- * venue's translations of its own names.
+ * The venue's language settings:
+ * - the language for receipts, invoices and exports;
+ * - the default language for tickets, which a sale can override;
+ * - the venue's translations of its own names.
  */
 export const venueLanguages = z.object({
   books: tag,

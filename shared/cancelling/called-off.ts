@@ -33,7 +33,10 @@ export const dueCalledOff = (order: Order): Refund[] =>
 export const isManualTicketDueBack = (order: Order): boolean =>
   order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
 
-/** Whether such a refund is due to this card payment. Correcting it to cash would let the refund be paid from the drawer. */
+/**
+ * Whether this card payment has a refund due after a cancellation or postponement. Correcting the payment to cash would
+ * allow the refund to be paid from the drawer.
+ */
 export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
@@ -55,7 +58,7 @@ export const isManualTicketInUse = (order: Order): boolean =>
     keptLines(order).some(({ eventId }) => eventId === order.blankOf) ||
     order.refunds.some(refund => isCalledOff(order, refund)))
 
-/** For a manual ticket without a place, the ticket it was sold as. Empty for any other order. */
+/** For a manual ticket without a place, returns the ticket line that was sold. Empty for any other order. */
 export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
   blankTicket && lines.length === 0 ? [blankTicket] : []
 
@@ -65,16 +68,16 @@ const ticketsOwed = (order: Order): TicketLine[] => [
   ...unplaced(order).filter(line => isDoubleSaleAt(order, line.eventId)),
 ]
 
-/** The tickets that one step removed from an order because their performance was cancelled or postponed, and their refunds. */
+/** The tickets that one step removed from an order because of a cancellation or postponement, along with their refunds. */
 export interface CancellationLoss {
   operationId: string
   lines: TicketLine[]
   refunds: Refund[]
-  /** The order that was started for another date. It may never have been created. */
+  /** The id of the replacement order for another date. That order may never have been created. */
   rebookedIn: string | undefined
 }
 
-/** The tickets for a performance that this step removed from the order. */
+/** The tickets that this step removed from the order for one performance. */
 export function linesLost(order: Order, eventId: string, operationId: string): TicketLine[] {
   const returned = order.refunds
     .filter(refund => refund.operationId === operationId)
@@ -97,7 +100,7 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Cancel
   })
 }
 
-/** Whether the tickets were paid for and the venue still holds the money, so that it can be put towards another date. */
+/** Whether the money can be put towards another date: the tickets were paid for, and the venue still holds the payment. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
   refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(
@@ -119,8 +122,8 @@ export const forOldDate = (order: Order, { eventId, start, postponement }: Event
     : []
 
 /**
- * The old-date tickets that a cashier may refund without a PIN, which is allowed until the doors open on the new date. A
- * double sale can be refunded until sales close.
+ * The tickets for the old date that a cashier can refund without a PIN. This is allowed until the doors open on the new
+ * date. A double sale can be refunded until sales close.
  */
 export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine[] {
   const isOpen = !event.cancellation && nowMs < Date.parse(event.doors ?? event.start)

@@ -6,14 +6,14 @@ import { event, instant, reasonForGuests } from '../events/event'
 import { order, paymentMethod } from '../orders/order'
 import { place } from '../selling/contract'
 
-/** One part of a party's payment. `taken`: the party still has its tickets, and a cancellation would refund this part. */
+/** One part of a party's payment. `taken` means that the party still has its tickets, so a cancellation would refund this part. */
 const part = z.looseObject({
   method: paymentMethod,
   amountMinor: z.number(),
   state: z.enum(['taken', 'due', 'paid']),
-  /** The shop that is responsible for the refund. It must not also be paid by the bank. */
+  /** The shop that is responsible for the refund. The bank must not pay the refund as well. */
   shop: z.string().optional(),
-  /** These three let the bank find the payment. */
+  /** These three fields let the bank find the payment. */
   paidAt: z.string().optional(),
   reference: z.string().optional(),
   cardLastFour: z.string().optional(),
@@ -33,7 +33,7 @@ const party = z.looseObject({
   /** Includes tickets that were cancelled or returned. */
   tickets: z.number(),
   keptTickets: z.number(),
-  /** The labels of all those places. */
+  /** The labels of all the places counted in `tickets`. */
   seats: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })).optional(),
   /** The tickets returned after a postponement. Their places may have been resold since. */
   givenUpTickets: z.number().optional(),
@@ -51,7 +51,7 @@ const party = z.looseObject({
     'released',
     'waiting',
   ]),
-  /** The party booked after the postponement, or has made a choice since, so it knows about the new date. */
+  /** The party knows about the new date, because it booked after the postponement or has made a choice since then. */
   knowsDate: z.boolean(),
   /** Whether the notification email goes out at least three hours before the start. Absent if there is no such email yet. */
   mail: z.enum(['in-time', 'late']).optional(),
@@ -74,7 +74,7 @@ const concerned = z.looseObject({
 })
 export type Concerned = z.infer<typeof concerned>
 
-/** The maximum number of orders that one call records as refunded by the bank. */
+/** The maximum number of orders that can be marked as refunded by the bank in one call. */
 export const bookedAtOnce = 100
 
 const otherEvent = z.looseObject({ name: z.string(), start: z.string() })
@@ -86,16 +86,19 @@ const loss = ofEvent.extend({ orderId: id, lostIn: id })
 const code = id.max(80)
 const cannotChange = refusing('NOT_FOUND', 'ORDER_IS', 'EDITED_MEANWHILE', 'DISK_FAILED')
 
-/** Postponing a performance, and serving the customers of one that was postponed, or cancelled with `events.cancel`. */
+/** Procedures for postponing a performance, and for serving customers after a postponement or a cancellation (`events.cancel`). */
 export const cancellingContract = {
   /** Everyone who has a place, or lost one because the performance was cancelled or postponed, in alphabetical order. */
   concerned: reads('cashier').input(ofEvent).output(concerned).errors(refusing('NOT_FOUND')),
-  /** Finds conflicts in the hall for a new start: another performance at that time, or one with a different plan on that day. */
+  /**
+   * Checks a new start time for conflicts in the hall: another performance at the same time, or one that uses a different
+   * plan on the same day.
+   */
   checkDate: reads('manager')
     .input(ofEvent.extend({ start: instant }))
     .output(z.looseObject({ overlaps: otherEvent.optional(), otherPlan: otherEvent.optional() }))
     .errors(refusing('NOT_FOUND')),
-  /** Gives the performance a new start. Tickets and seats stay valid, but customers may return them. */
+  /** Moves the performance to a new start time. Tickets and seats stay valid, but customers are entitled to return them. */
   postpone: writes('manager')
     .input(ofEvent.extend({ seenStart: instant, start: instant, reason: reasonForGuests.optional() }))
     .output(event)
@@ -105,7 +108,7 @@ export const cancellingContract = {
     .input(ofEvent.extend({ partyIds: z.array(id).min(1).max(100), isRung: z.boolean() }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Returns tickets bought for a postponed performance's old date, and records their refund as due. */
+  /** Takes back tickets that were bought for a postponed performance's old date, and records their refund as due. */
   giveUp: writes('cashier')
     .input(step.extend({ eventId: id, places: z.array(place).min(1).max(2_000) }))
     .output(order)
@@ -115,7 +118,7 @@ export const cancellingContract = {
     .input(step.extend({ code }))
     .output(order)
     .errors({ ...cannotChange, ...refusing('CODE_TAKEN') }),
-  /** The production's dates that are on sale, and which places the party would get there. */
+  /** The production's dates that are on sale, and the places that the party would get on each date. */
   otherDates: reads('cashier')
     .input(loss)
     .output(
@@ -137,7 +140,7 @@ export const cancellingContract = {
       }),
     )
     .errors(refusing('NOT_FOUND')),
-  /** Rebooks the party on one of those dates, using the money already paid. Idempotent: a retry returns the same new order. */
+  /** Rebooks the party on a date from `otherDates`, using the money already paid. A retry returns the same new order. */
   rebook: writes('cashier')
     .input(loss.extend({ toEventId: id, code }))
     .output(order)
@@ -155,8 +158,8 @@ export const cancellingContract = {
       ),
     }),
   /**
-   * Records that the bank has paid these orders' refunds to cards and accounts. `paidBefore`: the numbers of the orders
-   * that had nothing due.
+   * Records that the bank has paid these orders' refunds to cards and accounts. `paidBefore` lists the numbers of the
+   * orders that had nothing due.
    */
   paidByBank: writes('manager')
     .input(

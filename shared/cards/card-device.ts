@@ -1,8 +1,8 @@
 import { z } from 'zod'
 
 /**
- * A card device whose result is entered by hand. `manual`: a standalone card terminal, which the cashier reads.
- * `simulated`: buttons that imitate one for training, and move no money.
+ * A card device whose result is entered by hand. `manual` is a standalone card terminal, whose result the cashier reads
+ * off. `simulated` is a set of buttons that imitate a card terminal for training and move no money.
  */
 export const answeredDeviceKind = z.enum(['manual', 'simulated'])
 
@@ -10,7 +10,7 @@ export const answeredDeviceKind = z.enum(['manual', 'simulated'])
 export const cardDeviceKind = z.enum([...answeredDeviceKind.options, 'driven'])
 export type CardDeviceKind = z.infer<typeof cardDeviceKind>
 
-/** A driven terminal is stored in a till's record alongside the kind `manual`, so releases up to 0.8.0 treat it as manual. */
+/** A till's record stores an integrated card terminal alongside the kind `manual`, so releases up to 0.8.0 treat it as manual. */
 export function cardDeviceOf(till?: {
   cardDevice?: z.infer<typeof answeredDeviceKind> | undefined
   cardTerminal?: object | undefined

@@ -10,9 +10,9 @@ export const cardTerminalSettings = z.looseObject({
   ...networkAddress.shape,
   /** `other` is a protocol from a later release. */
   protocol: z.enum(['zvt', 'other']),
-  /** The terminal's password for tills. */
+  /** The password that tills use to access the card terminal. */
   password: z.string().regex(/^\d{6}$/),
-  /** Print the terminal's receipts on the till's printer, if it has one. */
+  /** Whether to print the card terminal's receipts on the till's printer, if there is one. */
   printsAtTill: z.boolean(),
 })
 export type CardTerminalSettings = z.infer<typeof cardTerminalSettings>
@@ -32,7 +32,10 @@ export const cardStatus = z.enum([
 ])
 export type CardStatus = z.infer<typeof cardStatus>
 
-/** Why a card transaction definitely did not go through. `lost`: the terminal confirmed this itself after a broken connection. */
+/**
+ * Why a card transaction definitely failed. `lost` means that the connection broke and the terminal later confirmed the
+ * failure.
+ */
 export const cardProblem = z.enum([
   'declined',
   'aborted',
@@ -57,14 +60,14 @@ export const notDone = z.looseObject({
 })
 export type NotDone = z.infer<typeof notDone>
 
-/** A terminal's payments less refunds since its last end of day. */
+/** A card terminal's payments minus refunds since its last end of day. */
 const dayTotals = z.looseObject({
   totalMinor: z.number().int(),
   brands: z.array(z.looseObject({ brand: z.string(), count: z.number().int(), totalMinor: amountMinor })),
 })
 export type DayTotals = z.infer<typeof dayTotals>
 
-/** The outcome of a task at a card terminal. After `unknown`, the only way to find out is the terminal's display or receipt. */
+/** The outcome of a task at a card terminal. If it is `unknown`, only the terminal's display or receipt shows what happened. */
 export const cardOutcome = z.discriminatedUnion('is', [
   z.looseObject({
     is: z.literal('done'),
@@ -80,7 +83,7 @@ export const cardOutcome = z.discriminatedUnion('is', [
 ])
 export type CardOutcome = z.infer<typeof cardOutcome>
 
-/** An end of day on a driven card terminal. It belongs to the business day of the last payment that it submitted. */
+/** An end of day on an integrated card terminal. It belongs to the business day of the last payment that it submitted. */
 export const cardDay = z.looseObject({
   day: businessDay,
   /** The till that controls the card terminal. */
@@ -90,7 +93,7 @@ export const cardDay = z.looseObject({
   at: instant,
   by: nameId,
   currency,
-  /** The payments less refunds that the till sent to the terminal since the previous end of day. */
+  /** The net amount (payments minus refunds) that the till sent to the terminal since the previous end of day. */
   tillMinor: z.number().int(),
   /** The terminal's own total and transaction count, if it reports them. */
   totalMinor: z.number().int().optional(),

@@ -29,7 +29,7 @@ const desk = z.looseObject({
 })
 export type CardDesk = z.infer<typeof desk>
 
-/** `tillMinor` is the till's own total of payments less refunds through this terminal for that day. */
+/** `tillMinor` is the till's own total for this terminal and day: payments minus refunds. */
 const closedDay = z.looseObject({ outcome: cardOutcome, currency, tillMinor: z.number().int() })
 export type ClosedCardDay = z.infer<typeof closedDay>
 
@@ -46,25 +46,25 @@ export const cardTerminalContract = {
   desk: reads('cashier').input(z.strictObject({ resume })).output(feedOf(desk, desk)),
 
   /**
-   * Charges the order's pending card payment. The page then records the outcome with `orders.settlePayment`. With `once`,
-   * a payment that was already attempted just returns that attempt's outcome.
+   * Charges the order's pending card payment. The page then records the outcome with `orders.settlePayment`. If `once` is
+   * set and the payment was already attempted, returns the earlier outcome instead.
    */
   charge: reads('cashier')
     .input(z.strictObject({ orderId: id, paymentId: id, once: z.boolean().optional() }))
     .output(cardOutcome)
     .errors(refusing('NOT_FOUND', 'ORDER_IS', 'DISK_FAILED')),
-  /** A task's outcome. Waits for the task or queries the terminal, but never starts it. */
+  /** Returns a task's outcome. Waits for the task or queries the terminal, but never starts the task. */
   outcome: reads('cashier').input(task).output(cardOutcome).errors(refusing('DISK_FAILED')),
   /** Asks the terminal to abort. The task's outcome shows whether that came too late. */
   abort: reads('cashier').input(task).output(z.looseObject({})),
 
-  /** Pays the refund owed to a card through the terminal. */
+  /** Uses the terminal to pay a refund that is owed to a card. */
   giveBack: reads('cashier').input(task).output(cardOutcome).errors(refusing('NOT_FOUND', 'DISK_FAILED')),
   /** Records that the refund was paid to the card manually, outside the till. */
   givenByHand: reads('cashier').input(task).output(z.looseObject({})).errors(refusing('DISK_FAILED')),
   /**
-   * The unconfirmed card refunds from this till's last steps before it restarted. Only the first page to ask receives
-   * them, so that two cashiers cannot both key them in.
+   * The card refunds that this till left unconfirmed in its last steps before a restart. Only the first page that asks
+   * receives them, so that two cashiers cannot both key them in.
    */
   unconfirmed: reads('cashier')
     .input(nothing)
@@ -74,7 +74,7 @@ export const cardTerminalContract = {
 
   /**
    * Tells the terminal to submit its payments to the bank and start a new day. A retry with the same id returns the same
-   * totals. They are stored as soon as the cluster is reachable.
+   * totals. The totals are stored as soon as the cluster is reachable.
    */
   endOfDay: writes('cashier')
     .input(z.strictObject({ operationId: id }))
@@ -84,7 +84,7 @@ export const cardTerminalContract = {
   settings: reads('manager')
     .input(nothing)
     .output(z.looseObject({ terminal: cardTerminalSettings.optional() })),
-  /** Tests the connection by signing on to a terminal, which need not be saved. Moves no money. */
+  /** Tests the connection by signing on to a card terminal. Its settings need not be saved yet, and no money is moved. */
   test: reads('manager')
     .input(z.strictObject({ terminal }))
     .output(

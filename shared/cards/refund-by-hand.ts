@@ -8,7 +8,7 @@ import type { Order } from '../orders/order'
 export const refundByHand = z.looseObject({
   orderId: z.string(),
   number: z.string(),
-  /** The id of the step that created the refund, or of the order if the card was charged but the sale did not complete. */
+  /** The id of the step that created the refund. If the card was charged but the sale did not complete, this is the order's id. */
   only: z.string(),
   amountMinor,
   currency,

@@ -47,7 +47,7 @@ const clusterNode = z.looseObject({
   votes: z.boolean(),
   /** The etcd client's error message, if the node is unreachable. */
   problem: z.string().optional(),
-  // The fields below are absent if the node is unreachable, or this till's etcd user may not read them.
+  // The fields below are absent if the node is unreachable or this till's etcd user lacks permission to read them.
   role: z.enum(['leader', 'follower', 'learner']).optional(),
   version: z.string().optional(),
   term: z.number().optional(),
@@ -77,7 +77,7 @@ export const clusterTask = z.discriminatedUnion('task', [
   /** Compacts the history, reclaims the space on each disk, and lets a full cluster accept writes again. */
   z.strictObject({ task: z.literal('make-room') }),
   z.strictObject({ task: z.literal('compact') }),
-  /** One node after another, the leader last. */
+  /** Defragments one node at a time, ending with the leader. */
   z.strictObject({ task: z.literal('defragment') }),
   /** Clears alarms whose cause has been resolved. */
   z.strictObject({ task: z.literal('disarm') }),
@@ -94,7 +94,7 @@ export const clusterTask = z.discriminatedUnion('task', [
   /** Waits for an operator to start the new node with the command given in the task's `step`. */
   z.strictObject({
     task: z.literal('add-member'),
-    /** Where the other nodes will reach it, such as `http://10.0.0.4:2380`. */
+    /** The URL at which the other nodes will reach the new node, such as `http://10.0.0.4:2380`. */
     peerUrl: z.url({ protocol: /^https?$/ }).max(200),
   }),
   z.strictObject({ task: z.literal('remove-member'), node: nodeName }),
@@ -126,15 +126,15 @@ const taskState = z.looseObject({
       node: z.string().optional(),
       /** The command to run on the new node's computer. */
       command: z.string().optional(),
-      /** The version of etcd that the other nodes run: an older one cannot join them. */
+      /** The etcd version that the other nodes run. A node with an older version cannot join them. */
       version: z.string().optional(),
     })
     .optional(),
   /** For a drill: the longest time without a confirmed write. */
   pauseMs: z.number().optional(),
   /**
-   * After reclaiming space: how much the largest node's file shrank, how much it still holds, the smallest quota, and
-   * whether that quota increased.
+   * The result of reclaiming space: how much the largest node's file shrank and how much it still holds, plus the
+   * smallest quota and whether it increased.
    */
   room: z
     .looseObject({
@@ -193,11 +193,11 @@ export const clusterEvent = z.looseObject({
     'took-over',
   ]),
   node: z.string().optional(),
-  /** The till that ran the nodes, if closing it stopped selling. */
+  /** The till that ran the nodes, if sales stopped because it was closed. */
   closedTill: z.string().optional(),
   /** The name of the user who performed the failover or restored a backup. */
   by: z.string().optional(),
-  /** If the event ends a condition, how long the condition lasted. For a start, how long the till was off. */
+  /** How long the condition that this event ends had lasted. For a start event, this is how long the till was off. */
   lastedMs: z.number().optional(),
   finding: finding.optional(),
   /** The new limit in bytes, or the number of errors that a check found. */
@@ -208,21 +208,19 @@ export type ClusterEvent = z.infer<typeof clusterEvent>
 const clusterHealth = z.looseObject({
   /** When the nodes were last polled. */
   at: z.iso.datetime(),
-  /** This till's last confirmed guarded write, the kind of write that a sale needs. */
+  /** This till's last confirmed guarded write. Sales use this kind of write. */
   lastWrite: z.looseObject({ at: z.iso.datetime(), ms: z.number() }).optional(),
-  /** How many more computers or nodes can fail, in the worst case, without stopping sales. It is -1 if too many already have. */
+  /** How many more computers or nodes can fail, in the worst case, without stopping sales. -1 if too many have already failed. */
   mayFail: z.looseObject({ computers: z.number().int(), nodes: z.number().int() }),
   /** The median and 99th percentile latency of guarded writes in the last fifteen minutes. */
   confirmation: z.looseObject({ medianMs: z.number(), slowMs: z.number(), count: z.number() }).optional(),
   /**
-   * The space left in the fullest node's quota, or on the disk if that is less, and the growth per day. The growth is
-   * absent until an hour has been observed; the quota is absent if a node does not report it.
+   * The space left and its growth per day. The limit is the fullest node's quota or the disk, whichever leaves less. The
+   * growth is absent until it has been observed for an hour. The quota is absent if a node does not report it.
    */
   space: z.looseObject({
     usedBytes: z.number().optional(),
-    /**
-     * The size of the largest database file. Etcd's quota applies to this size, however little of the file is in use.
-     */
+    /** The size of the largest database file. The etcd quota applies to this size, however little of the file is in use. */
     fileBytes: z.number().optional(),
     quotaBytes: z.number().optional(),
     /** The disk is the limit, so reclaiming space in the cluster does not help. */
@@ -248,7 +246,7 @@ const clusterHealth = z.looseObject({
   nextBackupAt: z.iso.datetime().optional(),
   /** This till's last backup failed, or its folder is gone. */
   backupsFail: z.boolean().optional(),
-  /** The number of data errors found by the latest check known to this till. */
+  /** The number of data errors found by the latest check that this till knows about. */
   dataErrors: z
     .looseObject({ by: z.enum(['proof', 'backup']), at: z.string(), count: z.number() })
     .optional(),
@@ -258,7 +256,10 @@ const clusterHealth = z.looseObject({
   /** The number of sales in progress across all tills. */
   openBaskets: z.number().int(),
   runBy,
-  /** Whether this till's etcd user may run maintenance tasks. If etcd authentication is enabled, only `root` may. */
+  /**
+   * Whether this till's etcd user is allowed to run maintenance tasks. With etcd authentication enabled, only `root` is
+   * allowed.
+   */
   mayMaintain: z.boolean(),
   task: taskState.optional(),
 })
@@ -270,9 +271,9 @@ export type NodePoint = z.infer<typeof nodePoint>
 
 /** The etcd cluster that this till uses. */
 export const clusterContract = {
-  /** The cluster's health, now and at each change. Updated every second while a page is subscribed. */
+  /** Streams the cluster's health. It is updated every second while a page is subscribed. */
   health: reads('admin').output(eventIterator(clusterHealth)),
-  /** The last hour of history by node name, with a point every ten seconds. */
+  /** The last hour of history for each node, with a point every ten seconds. */
   history: reads('admin').output(
     z.looseObject({ nodes: z.array(z.looseObject({ name: z.string(), points: z.array(nodePoint) })) }),
   ),

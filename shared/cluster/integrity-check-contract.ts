@@ -42,7 +42,10 @@ export const integrityCheckResult = z.looseObject({
   revision: z.number().int(),
   at: z.iso.datetime(),
   seconds: z.number(),
-  /** How many of each were checked. `numbers`: order, receipt and invoice numbers; `records`: audit records. */
+  /**
+   * How many items of each kind were checked. `numbers` counts order, receipt and invoice numbers, and `records` counts
+   * audit records.
+   */
   counts: z.looseObject({
     keys: z.number(),
     claims: z.number(),
@@ -52,7 +55,7 @@ export const integrityCheckResult = z.looseObject({
     records: z.number(),
     purchases: z.number(),
   }),
-  /** The payments of all orders less their refunds, by currency, in minor units. */
+  /** Payments minus refunds across all orders, in minor units, keyed by currency. */
   kept: z.record(z.string(), z.number()),
   /** Absent if the store was full, because querying the terminals requires a write. */
   terminals: comparedTerminals.optional(),
@@ -78,7 +81,7 @@ export type IntegrityCheckState = z.infer<typeof integrityCheckState>
 
 /** The integrity check verifies that nothing was sold twice, lost or miscounted, by reading the whole cluster at one revision. */
 export const integrityCheckContract = {
-  /** The check's state, now and at each change. */
+  /** Streams the check's current state and every change to it. */
   state: reads('admin').output(eventIterator(integrityCheckState)),
   /** Starts a check, unless one is running. Sales continue while it runs. */
   begin: reads('admin').input(z.strictObject({})).output(z.looseObject({})),

@@ -27,13 +27,13 @@ export type ReadinessCheck = z.infer<typeof check>
 
 const finding = z.looseObject({
   about: check,
-  /** `mind`: the doors may open, but the result needs attention; `unanswered`: the check timed out. */
+  /** `mind` means that the doors can open but the result needs attention. `unanswered` means that the check timed out. */
   is: z.enum(['ready', 'mind', 'not-ready', 'unanswered']),
   /** Depends on the check: write latency or backup age in milliseconds, free bytes, the fraction used, days, or a count. */
   figure: z.number().optional(),
   /** The affected nodes, terminals, events or sales. */
   names: z.array(z.string()).optional(),
-  /** The `names` mean nothing to a manager, so the screen only counts them. */
+  /** The `names` would mean nothing to a manager, so the screen shows only how many there are. */
   isNameless: z.boolean().optional(),
   /** The printer's state, the reason why nothing can be sold, `given-up` for tills, or `unknown`. */
   state: z.string().optional(),
@@ -45,7 +45,10 @@ const computer = z.looseObject({
   isClockSet: z.literal([true, false, 'unknown']),
   freeBytes: z.number(),
   hasRoom: z.boolean(),
-  /** A firewall that may be active, with the command that allows till connections or the program to allow. */
+  /**
+   * A firewall that may be active. Includes either the command that lets tills connect or the program that must be
+   * allowed through.
+   */
   firewall: z.union([
     z.enum(['open', 'unknown']),
     z.object({ name: z.string(), command: z.string() }),
@@ -62,6 +65,6 @@ export const readinessContract = {
   look: reads('manager')
     .input(z.strictObject({}))
     .output(z.looseObject({ at: z.iso.datetime(), findings: z.array(finding) })),
-  /** Checks this computer's own settings for anything that would get in the way. */
+  /** Checks this computer's own settings for anything that could interfere with selling. */
   computer: reads('manager').input(z.strictObject({})).output(computer),
 }

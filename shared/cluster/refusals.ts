@@ -12,7 +12,7 @@ export const clusterRefusals = {
   NOT_OWN_CLUSTER: { status: 409, data: z.looseObject({ runBy }) },
   /** `places`: the sale's places that now belong to other customers. */
   NOT_BROUGHT_BACK: { status: 409, data: obstacle },
-  /** Another cluster task is running. It is on this till, unless `other` identifies the user and the terminal. */
+  /** Another cluster task is running. If it is running on another till, `other` identifies the user and the terminal. */
   CLUSTER_BUSY: {
     status: 409,
     data: z.looseObject({
@@ -45,7 +45,7 @@ export const clusterRefusals = {
     status: 409,
     data: z.looseObject({ reason: z.enum(['mistyped', 'own', 'silent', 'over', 'stranger', 'revoked']) }),
   },
-  /** With one node fewer, too few would be reachable for a quorum. */
+  /** Taking one node away would leave too few reachable nodes for a quorum. */
   QUORUM_AT_RISK: { status: 409, data: z.looseObject({ answering: z.number(), needed: z.number() }) },
   OLDER_TILLS: { status: 409, data: z.looseObject({ terminalIds: z.array(z.string()) }) },
 } as const

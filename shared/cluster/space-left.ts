@@ -23,7 +23,7 @@ const orderBytes = 5_700
 /** How many orders fit into this much space, to two significant figures. */
 export const ordersIn = (bytes: number): number => Number(Math.floor(bytes / orderBytes).toPrecision(2))
 
-/** The fraction of the quota that is free, if it is low. etcd counts the whole file, however little of it is in use. */
+/** The free fraction of the quota, if space is running low. etcd counts the whole file, however little of it is in use. */
 export function littleLeft({ usedBytes = 0, fileBytes = usedBytes, quotaBytes }: ClusterHealth['space']) {
   const share = quotaBytes === undefined ? 1 : Math.max(0, 1 - fileBytes / quotaBytes)
   return share < 0.2 ? share : undefined

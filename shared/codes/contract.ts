@@ -15,9 +15,9 @@ const gift = z.looseObject({
   currency: z.string(),
   /** The order that sold it; absent if a manager issued it. */
   orderId: z.string().optional(),
-  /** `unpaid` while that order is not paid, or `cancelled`. */
+  /** `unpaid` until the order that sold the card is paid, or `cancelled`. */
   state: z.string().optional(),
-  /** The card was imported, and `issuedMinor` is its balance at the time. */
+  /** The card was imported, and `issuedMinor` is its balance at the time of import. */
   isImported: z.boolean().optional(),
   /** When the card expires. */
   until: z.string().optional(),
@@ -68,7 +68,7 @@ const partOfList = z.strictObject({
   limit: z.number().int().min(1).max(200).default(100),
 })
 
-/** Vouchers and gift cards, whose codes are typed or scanned at the till, and the merchandise list. */
+/** Procedures for the merchandise list, and for vouchers and gift cards, whose codes are typed or scanned at the till. */
 export const codesContract = {
   gift: reads('cashier')
     .input(z.strictObject({ code: nameId }))
@@ -110,7 +110,10 @@ export const codesContract = {
     .input(z.strictObject({ operationId: id, articleId: id }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Without `seen`, creates a voucher. Otherwise changes only the fields that differ in `wanted`, and keeps the use count. */
+  /**
+   * Creates a voucher if `seen` is absent. Otherwise updates only the fields where `wanted` differs from `seen`, and
+   * keeps the use count.
+   */
   setVoucher: writes('manager')
     .input(
       z.strictObject({

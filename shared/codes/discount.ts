@@ -36,7 +36,10 @@ export function whyNotUsable(
   return undefined
 }
 
-/** A voucher's discount, capped at the cost of the eligible tickets. A percentage is rounded half up, once on their total. */
+/**
+ * A voucher's discount, capped at the cost of the eligible tickets. A percentage is applied once to their total and
+ * rounded half up.
+ */
 export function discountMinor(
   voucher: Voucher,
   lines: readonly Pick<TicketLine, 'eventId' | 'priceMinor'>[],

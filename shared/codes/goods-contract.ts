@@ -38,8 +38,9 @@ export type WantedPiece = z.infer<typeof wantedPiece>
 export const wantedGoods = z.array(wantedPiece).min(1).max(goodsLimits.pieces)
 
 /**
- * The data that a page needs to sell goods. `isRaised`: the venue's data format version supports goods and deposits, or
- * is upgraded on their first use. Otherwise neither is accepted. `takesDonations` is the equivalent for donations.
+ * The data that a page needs to sell goods. Goods and deposits are accepted only if `isRaised` is true, meaning that the
+ * venue's data format version supports them or is upgraded on first use. `takesDonations` is the equivalent for
+ * donations.
  */
 export const goodsOnSale = z.looseObject({
   isRaised: z.boolean(),

@@ -3,14 +3,14 @@ import { goodsMinor, leftMinor, taxIn } from '../orders/order-rules'
 import { countsAsRevenue, stateOf } from '../orders/order-states'
 import { sum } from '../orders/worth'
 
-/** The maximum number of merchandise items in a venue's list, of items in one order, and of gift cards among those. */
+/** The limits on merchandise items in a venue's list, items in one order, and gift cards in one order. */
 export const goodsLimits = { articles: 30, pieces: 200, gifts: 20 }
 
 /** The goods that have not been returned; none for a released or voided order. */
 export const keptGoods = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   stateOf(order).keepsPlacesAs === 'none' ? [] : (order.goods ?? []).filter(line => !line.returnedIn)
 
-/** The kept goods that are physically handed to the customer. */
+/** The goods that have not been returned and are physically handed to the customer. */
 export const goodsToHandOut = (order: Pick<Order, 'status' | 'goods'>): GoodsLine[] =>
   keptGoods(order).filter(({ kind }) => kind !== 'donation')
 
@@ -25,7 +25,7 @@ export const leftAsDonationMinor = ({ refunds }: Pick<Order, 'refunds'>): number
 export const hasPrintedGift = (order: Pick<Order, 'status' | 'goods'>): boolean =>
   keptGoods(order).some(({ kind, isPreprinted }) => kind === 'gift' && !isPreprinted)
 
-/** The maximum that can still be refunded for tickets: the unrefunded money, less the price of the kept goods. */
+/** The most that can still be refunded for tickets: the unrefunded money minus the price of the goods not returned. */
 export const leftForTicketsMinor = (order: Order): number => leftMinor(order) - goodsMinor(keptGoods(order))
 
 /** The ticket part of an order, without its goods or any refunds of goods or deposits. Its payments are unchanged. */
@@ -59,8 +59,8 @@ export interface GoodsFlow {
 }
 
 /**
- * The sales and returns of goods in a sold order, oldest first. Each flow carries its change to the total tax on all
- * goods at its rate, so the flows add up to the receipt's tax.
+ * The sales and returns of goods in a sold order, oldest first. Each flow's tax is the amount by which it changes the
+ * total tax on all goods at that rate. This makes the flows add up to the tax on the receipt.
  */
 export function goodsFlowsOf(order: Order): GoodsFlow[] {
   const { goods, steps = [] } = order

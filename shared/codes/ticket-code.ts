@@ -65,7 +65,7 @@ function unpackTicket(
   return { ticket: { eventId, areaId, slot, orderId, issue, issuedAt, terminalId }, signature }
 }
 
-/** Packs an id: a UUID as a zero and its sixteen bytes; any other id as its length and its characters. */
+/** Packs an id. A UUID becomes a zero followed by its sixteen bytes. Any other id becomes its length followed by its characters. */
 function packId(text: string): number[] {
   if (!uuid.test(text)) return [text.length, ...[...text].map(letter => letter.charCodeAt(0))]
   const digits = text.replaceAll('-', '')

@@ -11,14 +11,14 @@ const changes = writes('admin').errors(refusing('COMPUTERS_REFUSED'))
 
 /** Manages the computers that store the venue's data. Each change returns at once; `standstill.topology` shows its progress. */
 export const computersContract = {
-  /** With one vote, `main` is the voting node. It defaults to this computer if it votes, otherwise to the leader. */
+  /** With a single voting node, `main` selects it. The default is this computer if it votes, and the leader otherwise. */
   setVotes: changes.input(z.strictObject({ votes: z.literal([1, 3]), main: id.optional() })).output(done),
   setKeepsData: changes.input(z.strictObject({ id, keepsData: z.boolean() })).output(done),
   /** Revokes a computer's access and opens an invitation for its replacement, shown by `invitations.state`. */
   replace: changes.input(z.strictObject({ id })).output(done).errors(refusing('ADDRESS_UNUSABLE')),
   /** Revokes a computer's access and its ticket signing keys. */
   reportStolen: changes.input(z.strictObject({ id })).output(done),
-  /** Kills a computer's node for ten seconds. Once it is back, returns the longest pause in sales. */
+  /** Kills a computer's node for ten seconds. Once the node is back, returns the longest pause in sales. */
   drill: changes
     .input(z.strictObject({ id }))
     .output(z.looseObject({ pauseMs: z.number() }))
@@ -36,7 +36,7 @@ export const standstillContract = {
   lookAt: decides.input(z.strictObject({ host: z.string().regex(/^[\w.-]{1,200}$/) })).output(done),
   /**
    * Checks a manager's or admin's password against this till's cached data. For the next 15 minutes, while sales are
-   * stopped, the page may fail over, restore (`rescue.*`) and enter a new code (`access.*`).
+   * stopped, the page is allowed to fail over, restore (`rescue.*`) and enter a new code (`access.*`).
    */
   unlock: decides
     .input(z.strictObject({ username: z.string().max(200), password: z.string().max(1_000) }))

@@ -7,21 +7,21 @@ const reason = z.enum([
   'unknown',
   /** A computer cannot revoke its own access. */
   'itself',
-  /** Sales would stop without the computer `detail`. */
+  /** Sales would stop without the computer named in `detail`. */
   'needed',
   /** Three voting nodes require three running computers that store data. */
   'too-few',
-  /** The computer `detail` is unreachable, or no computer was found at the address `detail`. */
+  /** The computer named in `detail` is unreachable, or no computer was found at the address in `detail`. */
   'silent',
-  /** The computer `detail` has no copy of the data. */
+  /** The computer named in `detail` has no copy of the data. */
   'no-data',
-  /** Failover refused: the computer `detail` is reachable and selling. */
+  /** Failover refused: the computer named in `detail` is reachable and selling. */
   'sells',
-  /** Failover to this computer refused: the computer `detail` has newer data. */
+  /** Failover to this computer refused: the computer named in `detail` has newer data. */
   'further',
   /** This computer is a voting node, so it cannot leave to join another venue. */
   'votes',
-  /** This computer's etcd is older than the cluster's version (`detail`), which could not be downloaded. */
+  /** This computer's etcd is older than the cluster's version (`detail`), and that version could not be downloaded. */
   'older-etcd',
   /** A failover or restore is in progress. */
   'busy',

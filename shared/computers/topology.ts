@@ -30,7 +30,7 @@ const computer = z.object({
   isThis: z.boolean(),
   /** The primary is the only `voter`. A computer becomes a `copy` (standby) once it is in sync. */
   role: z.enum(['voter', 'copy', 'till']),
-  /** The computer stays on site, so it may become the standby or a voting node. */
+  /** The computer stays on site, so it is eligible to become the standby or a voting node. */
   keepsData: z.boolean(),
   isOn: z.boolean(),
   /** When it was last seen by this computer. Set only while it is unreachable. */
@@ -47,7 +47,10 @@ const computer = z.object({
   behind: z.number().optional(),
   /** The ids of the computers it is connected to. */
   reaches: z.array(z.string()),
-  /** It can sell only through the computer that invited it. If `isShared`, updating that till removes this restriction. */
+  /**
+   * This computer can sell only through the computer that invited it. If `isShared` is true, updating this computer's
+   * till removes the restriction.
+   */
   isThroughFirst: z.boolean().optional(),
 })
 export type VenueComputer = z.infer<typeof computer>
@@ -60,7 +63,7 @@ const stop = z.discriminatedUnion('is', [
   z.object({ is: z.literal('starting') }),
   /** Selling starts when `needed` of these computers are switched on. */
   z.object({ is: z.literal('switch-on'), names, needed: z.number() }),
-  /** Enough computers are on, but these are unreachable and may have had a failover after `since`. */
+  /** Enough computers are on, but the named ones are unreachable and may have had a failover after `since`. */
   z.object({ is: z.literal('asking'), names, since: z.string().optional() }),
   /** These computers are on, but their data is lost or their nodes fail to start. A failover or restore is required. */
   z.object({ is: z.literal('damaged'), names }),
@@ -92,7 +95,7 @@ export const topology = z.object({
   /** Computers that were replaced or reported stolen and have not rejoined. */
   shutOut: z.array(computer.pick({ id: true, name: true, till: true })).optional(),
   stop: stop.optional(),
-  /** While there is no leader: the failover candidate, whose data is complete up to `until`. */
+  /** The failover candidate, set while there is no leader. Its data is complete up to `until`. */
   heir: z.object({ name: z.string(), isThis: z.boolean(), until: z.string().optional() }).optional(),
 })
 export type Topology = z.infer<typeof topology>

@@ -47,7 +47,7 @@ export const orderActionNames = Object.keys(orderActions) as OrderActionName[]
 
 export type Detail<Name extends ActionName> = z.infer<(typeof actions)[Name]>
 
-/** One of these actions with its detail, in the form it is written. */
+/** One of these actions with its detail, as written to the audit trail. */
 export type AuditAction<Name extends ActionName = ActionName> = {
   [Own in Name]: { action: Own; detail: Detail<Own> }
 }[Name]

@@ -66,7 +66,7 @@ export function isRefusal<C extends RefusalCode>(error: unknown, code?: C): erro
 /** A named type, so that a contract's declaration does not expand every refusal for each procedure. */
 export type Refusing<C extends RefusalCode> = { [Code in C]: (typeof refusals)[Code] }
 
-/** The entries of `codes`, as a contract's error map. */
+/** Builds a contract's error map from the refusals named in `codes`. */
 export function refusing<const C extends RefusalCode>(...codes: C[]): Refusing<C> {
   return Object.fromEntries(codes.map(code => [code, refusals[code]])) as Refusing<C>
 }

@@ -25,7 +25,7 @@ type ServiceMethod<P, By> = P extends { '~orpc': { errorMap: { OUTCOME_UNKNOWN: 
   ? (by: By, input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
   : (input: ProcedureSchema<P, 'inputSchema'>) => Promise<ServiceOutput<P>>
 
-/** The methods that implement these procedures, under the same names. Those that write take the caller first. */
+/** The methods that implement these procedures, under the same names. Write methods take the caller as their first argument. */
 export type Service<
   D extends Domain,
   Names extends ProcedureName<D> = ProcedureName<D>,

@@ -4,10 +4,13 @@ import type { ConsentPurpose } from './profile'
 import type { Recipient } from './records-contract'
 import { firstAndLast } from './surname'
 
-/** The contact field for each purpose. A file includes no others, because the customers have consented only to this one. */
+/**
+ * The contact field for each purpose. A mailing file omits the other fields, because the customers' consent covers only
+ * this one.
+ */
 const reachedBy = { newsletter: 'email', presenters: 'email', post: 'address', telephone: 'phone' } as const
 
-/** The headings are English in every venue, because newsletter services recognise those. */
+/** The headings are in English at every venue, because newsletter services recognise English headings. */
 function cellsOf(person: Recipient, purpose: ConsentPurpose): Record<string, string> {
   const { name, email = '', phone = '', language = '', consent } = person
   const { address, postalCode, city, country } = addressFields(person)
@@ -31,7 +34,7 @@ function cellsOf(person: Recipient, purpose: ConsentPurpose): Record<string, str
 }
 
 /**
- * Builds the CSV file for a mailing to the `listed` usernames, in that order, and counts its recipients. Omits anyone who
+ * Builds the CSV file for a mailing to the `listed` usernames, in that order, and counts the recipients. Omits anyone who
  * is not in `consenting` or cannot be contacted.
  * @param format the spreadsheet format for postal and telephone lists
  */

@@ -26,8 +26,8 @@ export const profile = z.object({
   name: z.string().min(1).max(120),
   email: z.string().max(254).optional(),
   /**
-   * Replaces `email` until the visitor confirms the address with a code, so that nothing is sent to it and its real owner
-   * can still use it. `by` is the shop that created the account, or otherwise the customer.
+   * Used instead of `email` until the visitor confirms the address with a code. This way, nothing is sent to the address
+   * and its real owner can still use it. `by` is whoever created the account: a shop or the customer.
    */
   unconfirmed: z.object({ email: z.string().max(254), by: z.string() }).optional(),
   phone: z.string().max(40).optional(),
@@ -44,7 +44,7 @@ export const profile = z.object({
   consents: z.record(z.string(), consent).optional(),
   /** The other members of the household. The links are mutual. */
   household: z.array(nameId).optional(),
-  /** The customer that this duplicate was merged into. That customer lists it in `doubles`. */
+  /** The customer that this duplicate was merged into. The surviving record lists this one in `doubles`. */
   mergedInto: nameId.optional(),
   doubles: z.array(nameId).optional(),
   /** Gives the customer promoter access to the events of this promoter. */

@@ -40,7 +40,7 @@ export type PersonView = z.infer<typeof personView>
 const personExport = z.looseObject({
   format: z.literal('ticketcd-person/1'),
   exportedAt: z.string(),
-  /** The person's own record, followed by any merged into it. */
+  /** The person's own record, followed by any records that were merged into it. */
   records: z.array(profile.loose()),
   orders: z.array(order),
   /** Favourites, notifications and messages, as they are stored. */
@@ -55,7 +55,7 @@ const erasure = z.looseObject({
   fields: z.array(z.string()),
   /** The number of deleted keys of each other kind, such as `favourite`. */
   others: z.record(z.string(), z.number()),
-  /** The numbers of the orders that are kept anonymously. */
+  /** The numbers of the orders that are kept in anonymised form. */
   orders: z.array(z.string()),
   /** The invoices that keep their address, each with the end of its retention period. */
   invoices: z.array(z.looseObject({ number: z.string(), keptUntil: z.string() })),
@@ -122,7 +122,7 @@ export const customerRecordsContract = {
     .errors({ ...editing, ...refusing('TOO_MANY_LINKED', 'MERGE_UNCONFIRMED') }),
   /** Undoes the merge of the duplicate `username`. */
   split: writes('cashier').input(who).output(done).errors(editing),
-  /** The audit trail records who asked for it. */
+  /** Exports a person's data. The audit trail records who requested the export. */
   exportOf: writes('manager').input(who).output(personExport).errors(refusing('NOT_FOUND')),
   /** Everyone who currently consents. The audit trail records who requested the list. */
   consenting: writes('manager')

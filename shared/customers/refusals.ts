@@ -6,7 +6,7 @@ export const customerRefusals = {
   ORDERS_STILL_OPEN: { status: 409, data: z.looseObject({ numbers: z.array(z.string()) }) },
   /**
    * One of the records has a password, and anyone can register with any name and address, so the merge needs
-   * confirmation. `isKept` means that this is the surviving record.
+   * confirmation. `isKept` is true if the record with the password is the one that survives.
    */
   MERGE_UNCONFIRMED: { status: 409, data: z.looseObject({ login: z.string(), isKept: z.boolean() }) },
   /** A household, or a customer with their duplicates, would have more than `most` records. */

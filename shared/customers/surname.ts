@@ -1,12 +1,15 @@
 import { folded, joined } from '../base/folded'
 
-/** A space, unless it follows a Gaelic prefix or comes before `family`, which both stay with the surname. */
+/**
+ * Matches a space between names. A space after a Gaelic prefix or before `family` is excluded, because those words stay
+ * with the surname.
+ */
 const betweenNames =
   /(?<!^Ó|\s(?:[ÓO]['’]?|N[íi]|U[íi]|Mc|(?:Mac|Nic|Mhic)(?: an| Giolla)?))\s+(?!\s|family$)/i
-/** Text after a name that is not a surname: a remark, companions, or a suffix such as `Jr.` */
+/** Trailing text that is not a surname: a remark, companions, or a suffix such as `Jr.` */
 const afterName =
   /\s+[([].*|\s[-–/]\s.*|\s\+\s*\d.*|\s(?:[+&]|and|und) (?:[Ff]amil(?:y|ie)|[Gg]uests?|Begleitung)$|,?\s(?:[JjSs]n?r\.?|jun\.|sen\.|II|III|IV|[OMC]BE|TD|MP|PhD)(?:[\s,].*|$)/
-/** Letters after a full name that denote a degree, office or employer. Other capitals may be the surname. */
+/** Abbreviations for a degree, office or employer that follow a full name. Any other word in capitals may be the surname. */
 const initials =
   /(?<=\s\S*\p{Ll})\s(?:[B-DF-HJ-NP-TV-XZ]{2,4}|[A-Z]{2,3}\d|RT[ÉE]|ITV|ARD|ORF|FAZ|M[EL][PA]|M?[BM]A|OFM|OP|OSB|RH?A|[BM]Sc|Esq\.?)$/u
 const organisation =
@@ -43,7 +46,7 @@ export const bySurname = ({ name: one }: NamedPerson, { name: other }: NamedPers
 
 const titles =
   /^(?:(?:Mrs?|Ms|Mx|Miss|Dr|Prof|Professor|Revd?|Fr|Sr|Sir|Dame|Lord|Lady|Cllr|Herrn?|Frau|Dipl\.-\p{L}+|med|phil|jur)(?:\.\s*|\s+|$)(?:(?:and|und|&)\s+)?)+/u
-/** Particles after the first names that belong to the surname. Some of them are first names when capitalised. */
+/** Surname particles that follow the first names. When capitalised, some of them are first names instead. */
 const particles =
   /(?:(?:^|\s+)(?:v[ao][nm]|zu[mr]?|d[aeiou]s?|de[lmnr]|della|l[ae]|l[ao]s|te[nr]?|De|Von)|\s+(?:Van|De[lnr]|Della|D[au]|La))+$/
 
@@ -61,7 +64,7 @@ export function firstAndLast(name: string): { first: string; last: string } {
 export function personKey(name: string): string {
   const [surname = '', ...given] = surnameFirst(name.replace(/,? (?:[OMC]BE|TD|MP|PhD)\b/g, '')).split(/,\s*/)
   const first = given.join(' ')
-  // Use the spoken order, so that it does not matter which part a `de` or `van` was assigned to.
+  // Use the spoken order, so that it makes no difference whether `de` or `van` went with the first name or the surname.
   const spoken = joined(first.replace(titles, '') || first) + joined(surname).replace(/^mac/, 'mc')
   return spoken.replace(/([aou])e/g, '$1')
 }

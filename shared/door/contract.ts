@@ -21,7 +21,10 @@ const performance = z.object({ eventId: z.string(), name: z.string(), start: z.s
 
 export const verdict = z.object({
   result: doorResult,
-  /** For `ask`: the venue's question for this price or, in `doubt`, what could not be verified without the cluster. */
+  /**
+   * Set for `ask`. `question` is the venue's question for this price, and `doubt` is what could not be verified without
+   * the cluster.
+   */
   question: z.string().optional(),
   doubt: z.enum(['key', 'paid', 'left', 'gone', 'old-paper', 'old-door']).optional(),
   /** The ticket is genuine, and newer than the door's list. */
@@ -39,9 +42,9 @@ export const verdict = z.object({
   number: z.string().optional(),
   name: z.string().optional(),
   used: passed.optional(),
-  /** The ticket's performance, if this door is not admitting to it. */
+  /** The ticket's performance, if this door is not admitting people to it. */
   performance: performance.optional(),
-  /** The door is not admitting to any performance, so the usher cannot override the result. */
+  /** The door is not open for any performance, so the usher cannot override the result. */
   isFinal: z.boolean().optional(),
   /** For `out`: the ticket does not allow re-entry. */
   isForGood: z.boolean().optional(),
@@ -65,7 +68,7 @@ const tally = z.object({ sold: z.number(), came: z.number(), inside: z.number() 
 export type DoorTally = z.infer<typeof tally>
 
 export const doorChoice = z.object({
-  /** If absent, the door admits to all of today's performances. */
+  /** If absent, the door is open for all of today's performances. */
   eventId: id.optional(),
   /** A door on the hall's plan. If set, customers whose tickets name another door are redirected there. */
   door: z.string().min(1).max(80).optional(),
@@ -93,9 +96,9 @@ const doorState = z.object({
   isAlone: z.boolean(),
   /** When the list was last known to be complete. Absent if this till has no list. */
   listAt: z.string().optional(),
-  /** The number of passages not yet synced to the cluster. */
+  /** The number of entries and exits not yet synced to the cluster. */
   waiting: z.number(),
-  /** Re-entry is allowed, or the performance was cancelled. */
+  /** Whether the door scans people out, which it does if re-entry is allowed or the performance was cancelled. */
   scansOut: z.boolean(),
   tally,
   /** The number of people inside, including those without a valid ticket. */
@@ -118,7 +121,10 @@ const request = z.strictObject({ scanId: id.max(100), way, despite: doorResult.o
 const verdicts = z.looseObject({ verdicts: z.array(verdict) })
 const nothing = z.looseObject({})
 
-/** Anyone can call these on an open door, even from a phone. A closed door refuses all but `state` with `NOT_SIGNED_IN`. */
+/**
+ * On an open door, anyone can call these procedures, even from a phone. A closed door refuses every call except `state`
+ * with `NOT_SIGNED_IN`.
+ */
 export const ushersContract = {
   /** Sent every second, so that a phone can detect a dropped connection. */
   state: withoutCluster.output(eventIterator(doorState)),
@@ -127,8 +133,8 @@ export const ushersContract = {
     .input(request.extend({ readings: z.array(z.string().max(400)).min(1).max(6) }))
     .output(verdicts),
   /**
-   * Searches by three letters of a name, an order number or a seat. A seat returns only its own ticket. `calledOff` lists
-   * matches for cancelled or postponed performances.
+   * Searches by name (three letters are enough), order number or seat. Searching by seat returns only that seat's ticket.
+   * `calledOff` lists matches for cancelled or postponed performances.
    */
   find: withoutCluster.input(z.strictObject({ text: z.string().max(80) })).output(
     z.looseObject({
@@ -154,7 +160,7 @@ export const ushersContract = {
     .errors(refusing('NOT_FOUND')),
 }
 
-/** This till's door. A cashier opens it for the night; while the cluster is unreachable, anyone at the till can. */
+/** This till's door. A cashier opens it for the night. While the cluster is unreachable, anyone at the till can open it. */
 export const doorContract = {
   ...ushersContract,
   notice: withoutCluster.output(eventIterator(doorNotice)),

@@ -32,7 +32,7 @@ export type PassageDirection = z.infer<typeof way>
 export const passage = z.looseObject({
   scanId: id,
   way,
-  /** Uses the venue's clock, and is later than all of the ticket's passages known to the door. */
+  /** The time by the venue's clock. It is always later than any other passage that the door knows of for this ticket. */
   at: instant,
   terminalId: id,
   door: z.string().optional(),
@@ -48,7 +48,7 @@ export const passage = z.looseObject({
   isAlone: z.boolean().optional(),
   /** The problem found with the ticket when an offline passage reached the cluster. */
   found: z.string().optional(),
-  /** Marks an undo rather than a real passage: the `scanId` of the passage recorded by mistake. */
+  /** Set if this is an undo rather than a real passage. Holds the `scanId` of the passage that was recorded by mistake. */
   takesBack: id.optional(),
 })
 export type Passage = z.infer<typeof passage>
@@ -70,7 +70,10 @@ export const passagesThatCount = (stored: readonly Passage[]): Passage[] =>
 export const arrivalIn = (passages: readonly Passage[]): Passage | undefined =>
   passages.find(one => one.way === 'in')
 
-/** The passage by which the ticket holder is currently inside. Entry on a replaced ticket does not block the valid one. */
+/**
+ * The entry that admitted the ticket holder, if they are still inside. An entry on a replaced ticket does not block the
+ * valid ticket.
+ */
 export function insideSince(passages: readonly Passage[]): Passage | undefined {
   return passages
     .slice(passages.findLastIndex(one => one.way === 'out') + 1)
@@ -84,7 +87,7 @@ export const headsIn = (passages: readonly Passage[]): number =>
     return despite === 'ask' && insideSince(passages.slice(0, at)) ? heads : heads + 1
   }, 0)
 
-/** Whether anybody is inside on a ticket, valid or not. */
+/** Whether anybody is inside on this ticket, even if the ticket is invalid. */
 export const isInsideOn = (passages: readonly Passage[], cameUnscanned: boolean): boolean =>
   passages.length === 0 ? cameUnscanned : headsIn(passages) > 0
 

@@ -16,7 +16,7 @@ export interface ListedTicket
   /** The places that may be printed on the ticket, including earlier ones after a move. */
   papers: string[]
   issue: number
-  /** The season card that covers this ticket, with its valid issue. */
+  /** The season card that covers this ticket, and the card's valid issue number. */
   card?: { holderId: string; issue: number; paper: TicketIssue }
   /** The ticket exists only as this barcode from the venue's previous system, shared by its whole party. */
   partyCode?: string | undefined
@@ -32,8 +32,8 @@ export interface ListedOrder {
   /** The order is or was a reservation, so its removed tickets were not refunded. */
   wasNeverPaid?: boolean
   /**
-   * Set for a manual ticket, sold for the start time `soldFor`. After a double sale the customer has no place, and so no
-   * ticket, until the order `goesOnIn` provides one.
+   * Set for a manual ticket; `soldFor` is the start time it was sold for. After a double sale, the customer has no place
+   * and therefore no ticket until the order in `goesOnIn` provides one.
    */
   blank?: {
     eventId: string
@@ -43,14 +43,14 @@ export interface ListedOrder {
     isVoid?: boolean
     goesOnIn?: string | undefined
   }
-  /** Identifies the newer of two copies of the order. */
+  /** The number of steps. It shows which of two copies of the order is newer. */
   steps: number
   tickets: ListedTicket[]
-  /** Its performances at the time of sale. The door uses these to name performances that are long past. */
+  /** The order's performances at the time of sale. The door uses these to name performances that are long past. */
   soldFor?: { eventId: string; name: string; start: string; isCancelled?: boolean }[]
-  /** Its number in another system or at another seller. */
+  /** The order's number in another system or at another seller. */
   oldNumber?: string | undefined
-  /** The tickets that another system or seller printed for it. */
+  /** The tickets that another system or seller printed for this order. */
   oldPapers?: {
     code: string
     paper: TicketIssue
@@ -68,7 +68,7 @@ export function listedOrder(order: Order, name: string | undefined): ListedOrder
   )
   const tickets = order.lines.map(line => {
     let ticketId = firstPlace(order, line, exchanges)
-    // The order may have rebought a place that was the original place of another of its tickets.
+    // This place may be where another ticket in the order started out, in which case its id is already taken.
     while (!line.ticketId && taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
     taken.add(`${line.eventId} ${ticketId}`)
     return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')

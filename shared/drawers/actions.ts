@@ -35,7 +35,7 @@ export const drawerActions = {
   'shift-approved': ofShift.extend({ z: number }),
   'settlement-closed': z.object({ number, supplement: number, hash: text, moved: cashMoved.optional() }),
   'card-day-closed': z.object(cardDay.omit({ terminalId: true, at: true, by: true }).shape),
-  /** The cluster has lost the records numbered after `from`, up to `to`. */
+  /** The cluster has lost the records with numbers above `from`, up to and including `to`. */
   'drawer-numbers-skipped': fromTo(lastNumbers),
   'paper-numbers-entered': z.object({ numbers: paperNumbers }),
   'drawer-rules-set': drawerRules,

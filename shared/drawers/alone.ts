@@ -4,13 +4,13 @@ import { amountMinor, currency } from '../base/money'
 import { instant } from '../events/event'
 import { businessDay } from './shift-mark'
 
-/** A refund or cash out made without a supervisor, pending a manager's approval. */
+/** A refund or cash withdrawal made without a supervisor, pending a manager's approval. */
 export const doneAlone = z.looseObject({
   operationId: id,
   day: businessDay,
   at: instant,
   by: nameId,
-  /** Absent for a cash out. */
+  /** Absent for a cash withdrawal. */
   order: z.looseObject({ orderId: id, number: z.string() }).optional(),
   amountMinor,
   currency,

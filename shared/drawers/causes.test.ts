@@ -15,7 +15,7 @@ const paid = (orderNumber: string, row: Omit<PostingFigures['money'][number], 'c
     posting: { ...totalOf([{ money: [{ count: 1, ...row }] as PostingFigures['money'] }]), currency },
   }) as OrderPosting
 
-/** A ticket returned without a refund yet. A negative amount is the later payment of that refund. */
+/** A ticket that was returned but not yet refunded. A negative amount represents the later payment of the refund. */
 const owed = (orderNumber: string, heldMinor: number) => {
   const tickets =
     heldMinor > 0

@@ -11,7 +11,7 @@ const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 
 /** A possible cause of a cash difference. */
 export const cause = z.discriminatedUnion('is', [
-  /** This cash moved during the shift for a sale or step that was discarded after a restore, so it is missing from the books. */
+  /** A sale or step that moved this cash during the shift was discarded after a restore, so the cash is missing from the books. */
   z.looseObject({ is: z.literal('given-up'), ...ofOrder, amountMinor: z.number() }),
   /** The till took or paid out this much cash that day while it had no drawer. */
   looseCash.loose().extend({ is: z.literal('outside-shift') }),

@@ -17,10 +17,13 @@ import { closing, shiftReport } from './report'
 import { counted, drawer, drawerRules, shift, spotCount } from './shift'
 import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 
-/** The names of the staff, by username. */
+/** Staff names, keyed by username. */
 const people = z.record(z.string(), z.string())
 
-/** A count queued in this till's data folder until the cluster is reachable. It then closes its shift automatically. */
+/**
+ * A cash count that is queued in this till's data folder until the cluster is reachable. The shift is then closed
+ * automatically.
+ */
 export const provisionalCount = z.looseObject({
   operationId: id,
   shift: shiftMark,
@@ -32,7 +35,7 @@ export type ProvisionalCount = z.infer<typeof provisionalCount>
 
 const drawersState = z.looseObject({
   rules: drawerRules.loose(),
-  /** The venue's business day. A tray's shift from an earlier day can no longer sell. */
+  /** The venue's business day. A tray whose shift began on an earlier day can no longer be used for sales. */
   today: businessDay,
   /** The currency of a new shift. */
   currency,
@@ -46,7 +49,10 @@ const drawersState = z.looseObject({
   people,
   /** The names of the tills whose last printed numbers must be entered before any step can allocate a number. */
   asksPaperOf: z.array(z.string()).optional(),
-  /** The same for a till that joined after the restore. Its screens cannot sell until its own numbers are entered. */
+  /**
+   * Like `asksPaperOf`, for a till that joined after the restore. It cannot sell from its screens until its own numbers
+   * are entered.
+   */
   asksOwnPaperOf: z.array(z.string()).optional(),
   /** The tills written off after a restore. `days` is set once the printed numbers have been entered. */
   lostTills: z
@@ -65,7 +71,7 @@ export type Interim = z.infer<typeof interim>
 const toCount = z.looseObject({
   currencies: z.array(currency),
   hasVouchers: z.boolean(),
-  /** The tills with a standalone card machine that took payments that day and will not be counted in a later shift. */
+  /** The tills whose standalone card machine took payments that day and will not be counted in a later shift. */
   cardMachines: z.array(id),
   /** Pending card payments at the shift's tills. */
   openPayments: z.array(
@@ -86,11 +92,11 @@ export type CountResult = z.infer<typeof countResult>
 const activity = z.looseObject({
   sales: z.number(),
   tickets: z.number(),
-  /** In the shift's currency, less refunds. */
+  /** Card payments minus refunds, in the shift's currency. */
   cardsMinor: z.number(),
-  /** More cash has left the drawer than went in, or would have after paying `aboutToPayMinor`. */
+  /** More cash has left the drawer than went in, or paying `aboutToPayMinor` would cause that. */
   isOverdrawn: z.boolean().optional(),
-  /** The newest first. */
+  /** Newest first. */
   lastSales: z.array(
     z.looseObject({
       orderId: id,
@@ -156,7 +162,7 @@ export const drawersContract = {
           reason: z.string().trim().max(300),
           corrects: shiftMark.optional(),
           witness: witness.optional(),
-          /** No supervisor is available to approve a cash out. The venue's rules may allow this. */
+          /** No supervisor is available to approve a cash withdrawal. Some venues' rules allow it to go ahead anyway. */
           isAlone: z.boolean().optional(),
           /** Refuses an amount above the expected balance of the drawer or safe, so that the page can ask for confirmation. */
           unlessShort: z.boolean().optional(),
@@ -176,7 +182,7 @@ export const drawersContract = {
       ),
     }),
 
-  /** Reverses a movement by recording an opposite one that refers to it. Its shifts must not be closed. */
+  /** Reverses a movement by recording an opposite movement that refers to it. The shifts involved must not be closed. */
   reverse: writes('cashier')
     .input(z.strictObject({ operationId: id, day: businessDay, number: z.number().int().min(1) }))
     .output(done)
@@ -228,7 +234,7 @@ export const drawersContract = {
         /** The safe's Z reports created on these days, regardless of when their shifts began. */
         safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),
-        /** The revision from which reports include all these movements. */
+        /** The first revision at which reports include all these movements. */
         movedAtRevision: z.number().optional(),
         cardDays: z.array(cardDay).optional(),
         alone: z.array(doneAlone).optional(),

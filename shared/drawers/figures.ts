@@ -4,7 +4,7 @@ import type { PostingFigures } from './posting'
 export const amountOf = (rows: readonly { amountMinor: number }[]): number =>
   sum(rows.map(({ amountMinor }) => amountMinor))
 
-/** Sales less returns. */
+/** Sales minus returns. */
 export const turnoverMinor = ({
   tickets,
   feesMinor,

@@ -38,5 +38,8 @@ export function highest(...all: readonly LastDrawerNumbers[]): LastDrawerNumbers
   }
 }
 
-/** A till's last order, receipt or invoice that exists only on paper, because another computer previously used the till's id. */
+/**
+ * The last order, receipt or invoice numbers that exist only on printed documents, because another computer previously
+ * used the till's id.
+ */
 export const skippedPapers = z.looseObject({ upTo: z.array(z.string()), days: doubtedDays })

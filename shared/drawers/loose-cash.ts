@@ -15,7 +15,7 @@ export const takenIn = (movements: readonly Movement[]): LooseCash[] =>
     till ? { till, currency, amountMinor: to ? amountMinor : -amountMinor } : [],
   )
 
-/** The cash from a day's postings outside any shift that remains after that day's movements. */
+/** The cash that was posted outside any shift on one day and is still unassigned after that day's movements. */
 export function looseCashOf(outside: readonly OrderPosting[], movements: readonly Movement[]): LooseCash[] {
   const sums = new Map<string, LooseCash>()
   for (const { terminalId: till, posting, action } of outside) {

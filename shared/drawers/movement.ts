@@ -25,9 +25,11 @@ export type MadeKind = keyof typeof movementWays
 export const madeKind = z.enum(Object.keys(movementWays) as MadeKind[])
 
 /**
- * The till creates two kinds automatically: `float`, when a shift opens with more or less than was left in its tray, and
- * `takings`, handed over when a shift closes. Both fall outside the tray's shift, so they refer only to the safe's shift.
- * `no-shift` assigns to a drawer the cash that its till took or paid out without one.
+ * The till creates two kinds automatically. `float` is recorded when a shift opens with more or less cash than was left
+ * in its tray. `takings` is the cash handed over when a shift closes. Both fall outside the tray's shift, so they refer
+ * only to the safe's shift.
+ *
+ * `no-shift` assigns cash to a drawer if the till took it or paid it out while it had no drawer.
  */
 export const movementKind = z.enum([...madeKind.options, 'float', 'takings', 'no-shift', 'other'])
 export type MovementKind = z.infer<typeof movementKind>
@@ -61,7 +63,7 @@ export type Movement = z.infer<typeof movement>
 export const witness = z.strictObject({ username: nameId, pin: z.string().max(40) })
 export type MovementWitness = z.infer<typeof witness>
 
-/** Whether a movement takes more cash out of the venue than a cashier may without approval. */
+/** Whether a movement takes more cash out of the venue than a cashier is allowed to take without approval. */
 export const isAboveCashOutLimit = (
   { kind, amountMinor }: Pick<Movement, 'kind' | 'amountMinor'>,
   { cashOutUpToMinor = usualCashOutMinor }: DrawerRules,
@@ -77,7 +79,10 @@ export const isReversible = (
   !of.reverses &&
   !sameDay.some(({ reverses }) => reverses === of.number)
 
-/** The role required to reverse a movement at its tray's till. A cashier cannot reverse one that a supervisor confirmed. */
+/**
+ * The role required to reverse a movement at the till that holds its tray. A cashier cannot reverse a movement that a
+ * supervisor confirmed.
+ */
 export const roleToReverse = ({ kind, witness }: Pick<Movement, 'witness'> & { kind: MadeKind }) =>
   witness ? 'manager' : movementWays[kind].needs
 

@@ -12,7 +12,7 @@ export const paperNumbers = z.record(paperSeries, last)
 export type DocumentNumbers = z.infer<typeof paperNumbers>
 export const somePaperNumbers = z.partialRecord(paperSeries, last)
 
-/** The numbers printed on a Z report: the venue's, and each till's keyed by terminal id. */
+/** The numbers printed on a Z report: the venue-wide numbers, and each till's numbers keyed by terminal id. */
 export const printedNumbers = z.looseObject({
   house: z.record(z.string(), last),
   tills: z.record(z.string(), z.record(z.string(), last)),
@@ -41,7 +41,7 @@ export const wrongNumber = z.looseObject({
 })
 export type WrongNumber = z.infer<typeof wrongNumber>
 
-/** More numbers than a busy venue would issue in the months since a backup was made. */
+/** The largest plausible gap in each series. It exceeds what a busy venue would issue in the months since a backup. */
 const skipsAtMost: DocumentNumbers = {
   lastZ: 1_000,
   lastShift: 1_000,
@@ -52,7 +52,7 @@ const skipsAtMost: DocumentNumbers = {
   lastInvoice: 10_000,
 }
 
-/** The entered numbers that cannot be the last ones printed. */
+/** Finds the entered numbers that cannot be the last ones printed. */
 export function wrongNumbers(known: DocumentNumbers, paper: DocumentNumbers): WrongNumber[] {
   return paperSeries.options.flatMap((series): WrongNumber[] => {
     const wrong = (why: WrongNumber['why']) => [{ series, why, known: known[series] }]

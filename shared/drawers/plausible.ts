@@ -7,12 +7,15 @@ const largestNoteMinor = (currency: string) => piecesOf(currency)[0] ?? Number.P
 export const isOddChange = (changeMinor: number, currency: string): boolean =>
   changeMinor >= largestNoteMinor(currency)
 
-/** Whether the change that a customer leaves suggests a mistyped amount, such as 500 for 50. */
+/** Whether the change left behind by a customer suggests a mistyped amount, such as 500 for 50. */
 export const isOddKeptChange = (changeMinor: number, cashMinor: number, currency: string): boolean =>
   isOddChange(changeMinor, currency) ||
   (isOddChange(5 * changeMinor, currency) && changeMinor < cashMinor && changeMinor > 0.8 * cashMinor)
 
-/** Whether a float is under half or over twice the usual one. With no usual float, the limit is ten of the largest notes. */
+/**
+ * Whether a float is less than half or more than twice the usual float. If there is no usual float, the limit is ten of
+ * the largest notes.
+ */
 export function isOddFloat(floatMinor: number, usualMinor: number | undefined, currency: string): boolean {
   if (!usualMinor) return floatMinor >= 10 * largestNoteMinor(currency)
   return floatMinor < usualMinor / 2 || floatMinor > 2 * usualMinor

@@ -14,7 +14,7 @@ export interface OrderChange {
   /** Absent if the order is new to the books. */
   before?: Order
   after: Order
-  /** If absent, covers all steps that are not in `before`. */
+  /** If absent, the change covers all steps that are not in `before`. */
   operationId?: string
 }
 

@@ -11,11 +11,11 @@ const signed = z.number().int()
 export const tally = z.looseObject({ count: signed, amountMinor: signed })
 
 /**
- * The effect of one or more sales and steps on the books, in one currency. It always balances: the money equals tickets,
- * fees, goods and rounding, plus the amount held.
+ * The effect of one or more sales and steps on the books, in one currency. It always balances: the money equals the sum
+ * of tickets, fees, goods, rounding and the amount held.
  */
 export const figures = z.looseObject({
-  /** The amounts actually paid, so cash includes rounding. `corrected` means moved from one payment method to another. */
+  /** The amounts actually paid, so cash includes rounding. `corrected` marks an amount moved from one payment method to another. */
   money: z.array(tally.extend({ method: paymentMethod, way: z.enum(['in', 'out', 'corrected']) })),
   /** After discounts, without fees. */
   tickets: z.array(
@@ -24,7 +24,7 @@ export const figures = z.looseObject({
       priceType: id,
       way: z.enum(['sold', 'back']),
       isFree: z.boolean().optional(),
-      /** Its performance is on a later business day. */
+      /** The performance is on a later business day. */
       isAdvance: z.boolean().optional(),
       /** The ticket is part of a season ticket. */
       isOfSeason: z.boolean().optional(),
@@ -74,7 +74,7 @@ export const posting = figures.extend({
       receipts: z.array(z.looseObject({ terminalId: id, receipt: signed })),
     })
     .optional(),
-  /** The till's turnover in this currency since its first posting, this one included. */
+  /** The till's running turnover in this currency, from its first posting up to and including this one. */
   runningMinor: signed,
 })
 export type Posting = z.infer<typeof posting>

@@ -6,7 +6,7 @@ import { wrongNumber } from './paper-numbers'
 export const drawerRefusals = {
   /** Handling cash requires a tray in this till. `day-over`: the tray's shift belongs to an earlier business day. */
   NO_SHIFT: { status: 409, data: z.looseObject({ why: z.enum(['none', 'day-over']) }) },
-  /** `over`: its business day has ended. `terminalId`: the till that the tray is in. */
+  /** `over` means that the shift's business day has ended. `terminalId` is the till that the tray is in. */
   SHIFT_IS: {
     status: 409,
     data: z.looseObject({
@@ -15,7 +15,7 @@ export const drawerRefusals = {
       terminalId: z.string().optional(),
     }),
   },
-  /** The expected balance is too low. The amount is withheld because cashiers count blind. */
+  /** The expected balance is too low. The amount is withheld because cashiers do blind counts. */
   HOLDS_LESS: { status: 409, data: z.looseObject({ isSafe: z.boolean() }) },
   WITNESS_NEEDED: { status: 403, data: none },
   /** After a restore, a till that is switched off may have issued numbers unknown to the cluster. */

@@ -16,15 +16,18 @@ const section = figures.extend({
   currency,
   /** Each seller's sales and steps, and their turnover. */
   sellers: z.array(tally.extend({ username: z.string() })),
-  /** Negative amounts left the drawer. */
+  /** A negative amount means that cash left the drawer. */
   movements: z.array(tally.extend({ kind: movementKind })),
   /** All voids, whether already refunded or not. */
   voids: tally.optional(),
   /** The invoices issued. They do not count as money received. */
   invoices: tally.optional(),
-  /** Each cash out with its reason. Reversals are positive. */
+  /** Each cash withdrawal with its reason. Reversals are positive. */
   cashOut: z.array(z.looseObject({ reason: z.string(), amountMinor: signed })).optional(),
-  /** The float plus the cash in `money` and the movements. Absent in a cashier's X report, because cashiers count blind. */
+  /**
+   * The sum of the float, the cash in `money`, and the movements. Absent in a cashier's X report, because cashiers do
+   * blind counts.
+   */
   expectedMinor: signed.optional(),
 })
 export type ShiftReportSection = z.infer<typeof section>
@@ -32,11 +35,14 @@ export type ShiftReportSection = z.infer<typeof section>
 /** A shift's activity at one till. */
 const tillPart = z.looseObject({
   terminalId: id,
-  /** The numbers of its first and last receipt. */
+  /** The first and last receipt numbers. */
   receipts: z.tuple([signed, signed]).optional(),
   /** The till's turnover since its first posting, by currency. */
   running: z.record(currency, signed),
-  /** The hash of its last posting's audit record, which seals all earlier ones. Empty if other tills recovered them all. */
+  /**
+   * The hash of the audit record for the till's last posting, which seals all earlier records. Empty if all the postings
+   * were recovered by other tills.
+   */
   hash: z.string(),
 })
 
@@ -63,7 +69,7 @@ export const closing = z.looseObject({
   terminalId: id,
   /** The cash left in the drawer. The remainder went to the safe. */
   rest: cashSums,
-  /** The end-of-day records from its tills' card terminals for its business day. */
+  /** The end-of-day records for the shift's business day, from the card terminals at its tills. */
   cardDays: z.array(cardDay).optional(),
   /** The last numbers issued, including this report's. They may be needed after a restore. */
   lastNumbers: printedNumbers.optional(),
@@ -192,7 +198,7 @@ export const blinded = (report: ShiftReport): ShiftReport => ({
   })),
 })
 
-/** The last counted cash less the expected cash. Negative if the drawer is short. */
+/** The cash in the last count minus the expected cash. Negative if the drawer is short. */
 export const differenceMinor = (
   { counts }: Shift,
   { currency: code, expectedMinor = 0 }: ShiftReportSection,

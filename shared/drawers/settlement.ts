@@ -27,7 +27,7 @@ export type SettlementLine = z.infer<typeof line>
 /** The maximum number of performances in one settlement. */
 export const mostSettled = 1_000
 
-/** The sales figures for a settlement's events at closing. A supplement also stores the full figures, not differences. */
+/** The sales figures for a settlement's events at closing. Even in a supplement, these are full figures, not differences. */
 const sales = z.looseObject({
   capacity: figure,
   /** Rows of the reports `statement-sales` and `statement-holds`. */
@@ -57,7 +57,7 @@ export const draft = terms.extend({
   cardMinor: figure.optional(),
   /** The promoter's earnings under the terms, before costs. */
   shareMinor: figure,
-  /** All costs as one line. Releases up to 0.10.0 write and read only this. */
+  /** All costs as a single line. Releases up to 0.10.0 support costs only in this form. */
   costsMinor: amountMinor,
   costsFor: z.string().max(longestCostName),
   /** Negative if the promoter owes the venue. */
@@ -96,7 +96,7 @@ export const sumOf = <Name extends string>(
   name: Name,
 ) => all.reduce((sum, line) => sum + (line[name] ?? 0), 0)
 
-/** The events to settle, and the current statement for everything their settlement covers. */
+/** The events to settle, and the current statement for everything that their settlement covers. */
 export interface SettlementInput {
   eventIds: readonly string[]
   currency: string
@@ -116,9 +116,9 @@ export const settlementsByEvent = (closed: readonly Settlement[], currency: stri
   )
 
 /**
- * The scope of a statement for these events: the events themselves, or all events in their settlement.
- * @returns the scope, with that settlement and its supplements as `before`; undefined unless the events are all unsettled
- * or all in one settlement
+ * The scope of a statement for these events: either the events themselves or all events in their settlement.
+ * @returns the scope, with the settlement and its supplements as `before`. Undefined unless the events are all unsettled
+ * or all in one settlement.
  */
 export function scopeOf(closed: readonly Settlement[], eventIds: readonly string[], currency: string) {
   const settled = settlementsByEvent(closed, currency)

@@ -34,7 +34,7 @@ const count = counted.loose().extend({
   by: nameId,
   /** The count was entered while the cluster was unreachable. */
   wasProvisional: z.boolean().optional(),
-  /** The day's card total up to the count for each till whose machine was counted, keyed by terminal id. */
+  /** For each till whose card machine was counted, the day's card total at the time of the count. Keyed by terminal id. */
   cardsExpected: z.record(id, z.number().int()).optional(),
   /** This shift's part of `cardsExpected`. */
   cardsOfShift: z.record(id, z.number().int()).optional(),
@@ -54,12 +54,12 @@ export type SpotCount = z.infer<typeof spotCount>
 /** `open`: its tray is in a till. `paused`: the tray is out, but can be put back. `counting`: it can no longer sell. */
 const shiftState = z.enum(['open', 'paused', 'counting'])
 
-/** The audit records of one till that may belong to a shift. `to` is absent while the tray is in that till. */
+/** The range of one till's audit records that may belong to a shift. `to` is absent while the tray is in that till. */
 const stint = z.looseObject({
   terminalId: id,
   from: z.number().int(),
   to: z.number().int().optional(),
-  /** The tray was not in that till, which only completed or corrected one of the shift's payments. */
+  /** The tray was not in this till. The till only completed or corrected one of the shift's payments. */
   isCorrection: z.boolean().optional(),
 })
 export type Stint = z.infer<typeof stint>
@@ -67,7 +67,7 @@ export type Stint = z.infer<typeof stint>
 /** One session of a drawer, from its float to its count. */
 export const shift = shiftMark.extend({
   state: shiftState,
-  /** The cashier responsible for the shift. Others can sell on it too. */
+  /** The cashier responsible for the shift. Other cashiers can also sell during it. */
   cashier: nameId,
   openedAt: instant,
   /** The original cashier, if a manager has taken over the shift. */
@@ -76,9 +76,9 @@ export const shift = shiftMark.extend({
   currency,
   float: cashSums,
   stints: z.array(stint),
-  /** The first and the last business day on which it has a movement. */
+  /** The first and last business days on which the shift has a movement. */
   movedOn: z.tuple([businessDay, businessDay]).optional(),
-  /** The last count applies; earlier ones stay on record. */
+  /** Only the last count is used; earlier counts stay on record. */
   counts: z.array(count),
   /** Spot checks in the shift's own currency. A difference is negative if cash was short. */
   spotCounts: z.array(spotCount).optional(),
@@ -90,11 +90,11 @@ export type Shift = z.infer<typeof shift>
 /** A numbered tray, or the safe. */
 export const drawer = z.looseObject({
   number: drawerNumber,
-  /** The cash left in it by its last shift. */
+  /** The cash left in the drawer by its last shift. */
   rest: cashSums,
-  /** The till that it was in when its last shift was closed. */
+  /** The till that held the drawer when its last shift was closed. */
   lastTill: id.optional(),
-  /** Its current shift, until closed. */
+  /** The drawer's current shift, until the shift is closed. */
   shift: shift.optional(),
 })
 export type Drawer = z.infer<typeof drawer>
@@ -107,9 +107,12 @@ export const drawerRules = z.object({
   printsSlips: z.boolean(),
   /** Movements of this amount or more need a witness. `null` means never. */
   witnessFromMinor: amountMinor.nullable(),
-  /** Above this amount, a cashier's cash out needs a supervisor. Default: `usualCashOutMinor`. */
+  /** A cashier needs a supervisor to withdraw more than this amount. Defaults to `usualCashOutMinor`. */
   cashOutUpToMinor: amountMinor.optional(),
-  /** A cashier working alone may issue refunds and take cash out, giving a reason. A manager approves them afterwards. */
+  /**
+   * Lets a cashier who is working alone issue refunds and withdraw cash by giving a reason. A manager approves these
+   * afterwards.
+   */
   goesOnAlone: z.boolean().optional(),
 })
 export type DrawerRules = z.infer<typeof drawerRules>

@@ -4,7 +4,7 @@ import { amountOf, merged } from './figures'
 import type { Movement } from './movement'
 import { type Closing, differenceMinor } from './report'
 
-/** The takings recorded in the orders for one payment method, till and shift (or no shift). */
+/** The takings for one payment method, till and shift (or no shift), according to the orders. */
 export interface TillTakings {
   shift: number | undefined
   terminalId: string
@@ -46,7 +46,7 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: C
   /** The amount by which the orders exceed the report. Correcting a payment method leaves it at 0. */
   const moreMinor = amountOf(apart)
   const moreCashMinor = amountOf(apart.filter(({ method }) => method === 'cash'))
-  /** The amount since recovered from a till that was offline at closing. That cash was in the drawer and was counted. */
+  /** The amount recovered later from a till that was offline at closing. That cash was in the drawer and was counted. */
   const recoveredMinor = shift.restoredWithout ? moreMinor : 0
   const disagreesMinor = moreMinor - recoveredMinor
   /** Cash payments later corrected to card; negative for the reverse. */

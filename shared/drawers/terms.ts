@@ -28,7 +28,7 @@ export const isPlainShare = (of: Partial<Record<keyof SettlementTerms, unknown>>
 
 const partOf = (minor: number, points = 0) => Math.round((minor * points) / 10_000)
 
-/** Calculates the promoter's earnings before costs. Commission and royalties are deducted before the net is shared. */
+/** Calculates the promoter's earnings before costs. Commission and royalties are deducted before the net amount is split. */
 export function applyTerms(agreed: SettlementTerms, netMinor: number, cardMinor: number) {
   const commissionMinor = partOf(cardMinor, agreed.commissionBasisPoints)
   const royaltyMinor = partOf(netMinor, agreed.royaltyBasisPoints)

@@ -13,7 +13,7 @@ export interface CalendarEntry {
 }
 
 /**
- * Builds an iCalendar file (`text/calendar`). Times are in UTC, which calendars convert to the user's time zone.
+ * Builds an iCalendar file (`text/calendar`). Times are in UTC, and calendars convert them to the user's time zone.
  * @param name for feeds only, because some programs open a named file as a new calendar
  */
 export function calendarOf(entries: readonly CalendarEntry[], now: string, name?: string): string {

@@ -13,7 +13,7 @@ import { makeEventsContract } from './make-events'
 
 /**
  * A row of the events list, with its availability. Counts are in slots: `left` = capacity − sold − reserved − held −
- * blocked, less seats removed for a wheelchair space and places that no ticket type covers.
+ * blocked. `left` also excludes seats removed for a wheelchair space, and places that no ticket type covers.
  */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
@@ -26,11 +26,11 @@ export const eventSummary = z.looseObject({
   end: z.string().optional(),
   salesFrom: z.string().optional(),
   salesUntil: z.string().optional(),
-  /** Its start before the last postponement. */
+  /** The start time before the last postponement. */
   postponedFrom: z.string().optional(),
   status: eventStatus,
   currency: z.string(),
-  /** Its lowest full price, even if that price is sold out. */
+  /** The lowest full price, even if that price is sold out. */
   fromMinor: z.number().optional(),
   capacity: z.number(),
   left: z.number(),
@@ -71,8 +71,8 @@ const listFeedOf = <Row extends z.ZodType>(row: Row) =>
 const inventoryArea = z.looseObject({
   area,
   /**
-   * The section as a JSON string (shared/halls/venue), so that the page processes 50,000 seats only once, for layout.
-   * Every intermediate layer would traverse an object, which takes half a second.
+   * The section as a JSON string (shared/halls/venue), so that the page processes 50,000 seats only once, for layout. If
+   * it were an object, every intermediate layer would traverse it, which takes half a second.
    */
   sectionJson: z.string().optional(),
   states: z.string(),
@@ -86,22 +86,22 @@ export type InventoryArea = z.infer<typeof inventoryArea>
 export const inventory = z.looseObject({
   event,
   stages: z.array(stage),
-  /** These three come from the event's plan, if it has one. */
+  /** These three fields come from the event's plan, if it has one. */
   zones: z.array(zone).optional(),
   standing: z.array(standingArea).optional(),
   fixtures: z.array(fixture).optional(),
   ticketTypes: z.array(ticketType),
   /** The venue's list of price types, in the order of their keys. */
   priceTypes: z.array(price.pick({ priceType: true, name: true })).optional(),
-  /** Absent until a manager changes them. */
+  /** Absent until a manager changes the rules. */
   holdRules: holdRules.optional(),
   areas: z.array(inventoryArea),
 })
 export type Inventory = z.infer<typeof inventory>
 
 /**
- * The changes in one revision: edited records in full, and `[slot, state, detail?]` by area. The detail is the terminal
- * for a hold, or the reason for a block.
+ * The changes in one revision: each edited record in full, and `[slot, state, detail?]` entries grouped by area. `detail`
+ * is a hold's terminal or a block's reason.
  */
 export const inventoryChange = z.looseObject({
   event: event.optional(),
@@ -129,7 +129,7 @@ const capacity = z.number().int().min(0).max(1_000_000)
 
 /** When two users change the same value concurrently, the second gets `EDITED_MEANWHILE`. */
 const cannotEdit = refusing('NOT_FOUND', 'EDITED_MEANWHILE')
-/** For edits that write all ticket types of an event, which also fail if there are too many types. */
+/** For edits that write all of an event's ticket types. These can also fail because there are too many types. */
 const cannotEditAll = { ...cannotEdit, ...refusing('LIMIT_EXCEEDED') }
 
 /** Events, their availability, and the edits that a manager can make while they are on sale. */
@@ -138,14 +138,14 @@ export const eventsContract = {
 
   /** A live feed of all events that have not ended. */
   feed: reads('cashier').input(z.strictObject({ resume })).output(listFeedOf(eventSummary)),
-  /** The same events without their sales, for the screens that need no sign-in. */
+  /** The same events as `feed`, without sales figures, for the screens that need no sign-in. */
   programme: reads('anyone').input(z.strictObject({ resume })).output(listFeedOf(announcedEvent)),
   /** A live feed of one event's inventory. */
   inventory: reads('cashier')
     .input(z.strictObject({ eventId: id, resume }))
     .output(feedOf(inventory, inventoryChange))
     .errors(refusing('NOT_FOUND')),
-  /** Ids of matching events, best first. `why` has the matching words, if the events list does not show them. */
+  /** The ids of matching events, best first. `why` contains the matching words if they are not visible in the events list. */
   search: reads('cashier')
     .input(find)
     .output(
@@ -184,9 +184,9 @@ export const eventsContract = {
     .output(area)
     .errors({ ...cannotEditAll, ...refusing('CAPACITY_CLAIMED') }),
   /**
-   * Stops sales immediately and empties any baskets holding the event's tickets, so that they cannot be paid for. Orders
-   * are refunded afterwards, and the event's `cancellation.done` is set once all are done. Calling it again resumes the
-   * refunds on this terminal.
+   * Stops sales immediately and empties any baskets that hold the event's tickets, so that they cannot be paid for.
+   * Orders are refunded afterwards, and the event's `cancellation.done` is set when the refunds are finished. Calling
+   * this again resumes the refunds on this terminal.
    */
   cancel: writes('manager')
     .input(z.strictObject({ eventId: id, reason: reasonForGuests.optional() }))

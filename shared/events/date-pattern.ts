@@ -22,7 +22,7 @@ export interface WeekdayRecurrence {
 export type DateRule = (DateSpan | WeekdayRecurrence) & { times: string[] }
 
 export interface DatePattern {
-  /** The times of each weekday, Monday first. */
+  /** The times for each weekday, Monday first. */
   week: string[][]
   /** Additional performances. */
   also: DateRule[]
@@ -44,7 +44,7 @@ export const weekdayOf = (day: string): number => (new Date(day.slice(0, 10)).ge
 export const daysAfter = (local: string, days: number): string =>
   new Date(Date.parse(local.slice(0, 10)) + days * dayMs).toISOString().slice(0, 10) + local.slice(10)
 
-/** A date without a year that falls up to this many days before the first day is not moved to the next year. */
+/** If a date without a year is at most this many days before the first day, it is not moved to the next year. */
 const lookBackDays = 60
 
 /** Resolves a partial date to a full one (`2026-12-24`) for a run that begins on `first`. */
@@ -54,7 +54,7 @@ export function dayNamed(named: CalendarDay, first: string): string {
   return day
 }
 
-/** The pattern's first day: `first`, unless it names a later one. */
+/** The pattern's first day. This is `first`, unless the pattern names a later day. */
 export function beginningOf({ from }: DatePattern, first: string): string {
   const named = from ? dayNamed(from, first) : first
   return named > first ? named : first

@@ -84,7 +84,7 @@ export function slugOf(name: string): string {
     .replace(/-+$/, '')
 }
 
-/** `ticket`, or `ticket-2`, `ticket-3`… if that is taken. */
+/** Returns an unused id: `ticket` if it is free, and otherwise `ticket-2`, `ticket-3` and so on. */
 export function freeId(wanted: string, taken: readonly string[]): string {
   if (!taken.includes(wanted)) return wanted
   for (let n = 2; ; n++) if (!taken.includes(`${wanted}-${n}`)) return `${wanted}-${n}`

@@ -64,18 +64,18 @@ export const event = z.looseObject({
   salesFrom: instant.optional(),
   salesUntil: instant.optional(),
   cancellation: cancellation.optional(),
-  /** Its start before the last change, and how often the start has changed since the event was a draft. */
+  /** The start time before the last change, and how often it has changed since the event was a draft. */
   rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),
-  /** Its last postponement. `by` approved refunds for everyone who bought for an earlier date. */
+  /** The last postponement. `by` is the user who approved refunds for everyone who bought for an earlier date. */
   postponement: z
     .looseObject({ by: nameId, from: instant, to: instant, reason: reasonForGuests.optional() })
     .optional(),
-  /** The version of a hall's plan that the event is sold on. */
+  /** The version of the hall's plan that is used to sell the event. */
   plan: planVersionId.optional(),
   move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
-  /** Customers may cancel their own reservations. */
+  /** Whether customers are allowed to cancel their own reservations. */
   visitorsCancel: z.boolean().optional(),
   /** Never stored. The fee included in the prices shown to customers. */
   feeMinor: amountMinor.optional(),
@@ -106,7 +106,10 @@ export const area = z.discriminatedUnion('kind', [
     areaId: id,
     name: z.string().min(1).max(80),
     capacity: z.number().int().min(0).max(1_000_000),
-    /** Slots below `capacity` that are blocked to shrink the area, because a claimed slot above them has to stay. */
+    /**
+     * Slots below `capacity` that are blocked in order to shrink the area. This is needed when a higher slot is claimed
+     * and must be kept.
+     */
     withdrawn: z.array(z.number().int().min(0)).optional(),
   }),
 ])
@@ -119,7 +122,7 @@ export const price = z.looseObject({
   priceMinor: amountMinor,
   /** `priceMinor` is the total for a party of this size, such as a family. Sold to complete parties only. */
   party: z.number().int().min(2).max(20).optional(),
-  /** The price requires an order with at least this many tickets of this price type for the event. */
+  /** To qualify for this price, an order needs at least this many tickets of this price type for the event. */
   fromCount: z.number().int().min(2).max(2_000).optional(),
 })
 export type Price = z.infer<typeof price>
@@ -132,7 +135,7 @@ export type PriceKind = Pick<Price, 'priceType' | 'name' | 'party' | 'fromCount'
 export const needsNewerTills = (prices: readonly Pick<Price, 'party' | 'fromCount'>[]): boolean =>
   prices.length > 8 || prices.some(({ party, fromCount }) => party || fromCount)
 
-/** How many prices a ticket type may have. */
+/** The maximum number of prices per ticket type. */
 export const pricesAtMost = 60
 
 /**
@@ -151,7 +154,7 @@ export const ticketType = z.looseObject({
   ]),
   prices: z.array(price).min(1).max(pricesAtMost),
   limits: z.looseObject({ perOrder: z.number().int().min(1).optional() }).default({}),
-  /** For a pass valid on certain days of its event: the start of each of those days in the venue's time zone. */
+  /** For a pass that is valid only on certain days of its event: the start of each such day, in the venue's time zone. */
   validOn: z.array(instant).optional(),
   state: z.enum(['on-sale', 'closed']),
   salesFrom: instant.optional(),
@@ -159,7 +162,7 @@ export const ticketType = z.looseObject({
 })
 export type TicketType = z.infer<typeof ticketType>
 
-/** The maximum number of ticket types per event. Editing an event writes them all in one request, limited to 1.5 MiB. */
+/** The maximum number of ticket types per event. An edit writes them all in one request, which is limited to 1.5 MiB. */
 export const ticketTypesAtMost = 500
 
 /** By default an event stops selling half an hour after its start. */
@@ -180,7 +183,7 @@ export const isNeverSold = (event: EventSaleTimes & Pick<Event, 'salesFrom'>): b
   event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)
 
 /**
- * Why `type` of `event` cannot be sold at `nowMs` (epoch milliseconds), or undefined if it can.
+ * Why `type` cannot be sold for `event` at `nowMs` (epoch milliseconds), or undefined if it can be sold.
  * @param timeZone the venue's time zone, in which a pass's day may last 23 or 25 hours
  */
 export function whyNotOnSale(

@@ -30,8 +30,8 @@ export const venueListsContract = {
   /** Each list in display order. A list always includes the entries used by current and upcoming events. */
   lists: reads('manager').output(z.record(z.enum(listNames), z.array(usedEntry))),
   /**
-   * Renaming an entry updates current and upcoming events. While one of them uses an entry, it cannot be removed, and a
-   * price type's `party` and `fromCount` cannot change.
+   * Renaming an entry updates current and upcoming events. While any such event uses an entry, the entry cannot be
+   * removed. If it is a price type, its `party` and `fromCount` cannot change either.
    */
   editList: writes('manager')
     .input(edit)

@@ -62,7 +62,7 @@ export type Scheduled = z.infer<typeof scheduled>
 
 /** The options available for a new event. */
 const eventChoices = z.looseObject({
-  /** Absent until the venue has a name and a time zone; no event can be created before that. */
+  /** Absent until the venue has a name and a time zone. No event can be created until then. */
   venueId: z.string().optional(),
   currency: z.string(),
   types: z.array(z.string()),
@@ -96,7 +96,7 @@ export const makeEventsContract = {
   ...productionsContract,
   ...venueListsContract,
 
-  /** Events that the live list omits: drafts or past events, latest first. */
+  /** The events that are not in the live list (drafts or past events), latest first. */
   list: reads('manager')
     .input(
       z.strictObject({
@@ -141,7 +141,7 @@ export const makeEventsContract = {
     )
     .output(area)
     .errors(cannotMake),
-  /** Removes an area that has no claimed places and that no ticket type sells. */
+  /** Removes an area, provided that it has no claimed places and no ticket type sells it. */
   removeArea: writes('manager')
     .input(z.strictObject({ eventId: id, areaId: id }))
     .output(z.looseObject({}))

@@ -61,9 +61,9 @@ export const newEvent = z.strictObject({
   slug: z.string().max(160),
   status: z.enum(['draft', 'on-sale']),
   details: eventDetails,
-  /** A published version. The event gets all its sections and standing areas, and blocks its held-back seats. */
+  /** A published plan version. The event gets all the plan's sections and standing areas, and the held-back seats are blocked. */
   plan: z.strictObject(planVersionId.shape).optional(),
-  /** With a plan: additional standing areas, and any of the plan's that are renamed or resized. */
+  /** If a plan is used, this lists only additional standing areas and any of the plan's areas that are renamed or resized. */
   areas: z.array(newArea).max(areasAtMost),
   ticketTypes: z.array(newTicketType).max(ticketTypesAtMost),
   /** An event to copy the blocks from. */

@@ -44,7 +44,7 @@ function decided(words: readonly PatternToken[]): PatternToken[] {
   })
 }
 
-/** `Sat 26 Dec` is one day, and `daily Tue to Sat` is five. */
+/** Merges words that describe the same days: `Sat 26 Dec` is one day, and `daily Tue to Sat` is five. */
 function merged(words: readonly PatternToken[]): PatternToken[] {
   const isOfDate = (n: number) => {
     const [word, next] = [words[n], words[n + 1]]
@@ -81,7 +81,10 @@ function withHalves(words: readonly PatternToken[]): PatternToken[] {
   return words.toReversed().map(settle).reverse()
 }
 
-/** Extracts `from 12 Feb` and `until 3 Mar`. A span with no adjacent weekday (`from 12 to 14 Feb`) lists dates and is kept. */
+/**
+ * Extracts limits such as `from 12 Feb` and `until 3 Mar`. A span with no weekday next to it (`from 12 to 14 Feb`) is a
+ * list of dates rather than a limit, so it is kept.
+ */
 function withoutLimits(all: readonly PatternToken[]): ReturnType<typeof inContext> {
   const words: PatternToken[] = []
   const limits: PatternBounds = {}

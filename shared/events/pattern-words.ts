@@ -122,7 +122,7 @@ function asDay({ day, month, name, year }: PatternMatchGroups): Meaning {
     month: named || (month === undefined ? undefined : Number(month)),
     year: year === undefined ? undefined : (Number(year) % 100) + 2_000,
   }
-  // Default to January of a leap year, so that any day without a month or year is valid.
+  // Default to January of a leap year, so that every day is valid when the month or year is missing.
   const date = new Date(Date.UTC(read.year ?? 2_000, (read.month ?? 1) - 1, read.day))
   return date.getUTCDate() === read.day && date.getUTCMonth() + 1 === (read.month ?? 1)
     ? { is: 'day', day: read }

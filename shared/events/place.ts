@@ -25,8 +25,8 @@ interface KnownPlaces {
 }
 
 /**
- * The location list takes precedence. Otherwise, the venue's halls get its address and other locations get none, because
- * the venue's address could send a customer to the wrong end of town.
+ * An address in the location list takes precedence. Otherwise, the venue's own halls use the venue's address. Other
+ * locations get no address, because the venue's address could send a customer to the wrong end of town.
  */
 export function placeOf(
   { location: name, plan }: Pick<Event, 'location' | 'plan'>,

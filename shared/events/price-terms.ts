@@ -21,7 +21,7 @@ type PricedTicket = Pick<
 
 type SeatLabel = Pick<TicketLine, 'areaName' | 'placeLabel'>
 
-/** The conditions of a price. A ticket keeps those that applied when it was held. */
+/** The conditions of a price. A ticket keeps the conditions that applied when it was held. */
 export const termsOf = ({
   party,
   priceMinor,
@@ -70,9 +70,10 @@ export function withPartyShares<Line extends PricedTicket>(lines: readonly Line[
 }
 
 /**
- * In an exchange, a party member who only changes seats keeps their share of the total. A free ticket stays free within
- * its performance, unless the new place is dearer. A date in a season ticket keeps its saving: its share changes by the
- * difference between the two single prices.
+ * Carries price shares over in an exchange:
+ * - A party member who only changes seats keeps their share of the total.
+ * - A free ticket stays free within its performance, unless the new place is dearer.
+ * - A date in a season ticket keeps its saving, so its share changes by the difference between the two single prices.
  */
 export function withSharesOf<Line extends PricedTicket>(
   given: readonly (PricedTicket & Partial<SeatLabel>)[],
@@ -139,7 +140,7 @@ const isGiftFor = ({ eventId, priceMinor, party, repriced }: PricedTicket, line:
   line.priceMinor > 0 &&
   (repriced?.listedMinor ?? 0) >= line.priceMinor
 
-/** The tickets that share a party or package total with `line`, which must be in `lines`. Otherwise just `line`. */
+/** The tickets that share a party or package total with `line`, or just `line` if there are none. `line` must be in `lines`. */
 export function partyOf<Line extends PricedTicket>(lines: readonly Line[], line: Line): Line[] {
   const { party } = line
   if (line.season) return seasonTicketOf(lines, line)
@@ -152,9 +153,9 @@ export function partyOf<Line extends PricedTicket>(lines: readonly Line[], line:
 export type UnmetPrice = RefusalData<'PRICE_NOT_MET'>
 
 /**
- * The first price whose terms the order's tickets do not meet.
+ * Finds the first price whose terms are not met by the order's tickets.
  * @param before the order's tickets before an exchange. A price is checked only if it gains tickets, so that one member
- * of a family can change seats
+ * of a family can change seats.
  */
 export function unmetPrice(
   lines: readonly PricedTicket[],
@@ -185,7 +186,7 @@ export function requirePricesMet(lines: readonly PricedTicket[], before?: readon
   if (unmet) throw new Refusal('PRICE_NOT_MET', unmet)
 }
 
-/** Counts the tickets for each key, omitting keys for which `before` has as many. */
+/** Counts the tickets for each key. Omits any key whose count has not increased since `before`. */
 function gainedCounts(
   lines: readonly PricedTicket[],
   before: readonly PricedTicket[],
@@ -201,7 +202,7 @@ function gainedCounts(
 }
 
 /**
- * The extra cost, at single prices, of tickets that are too few for their party or group price.
+ * The extra cost of charging single prices when there are too few tickets for a party or group price.
  * @param singleMinor the single price for such a ticket; undefined if there is none
  */
 export function shortfallMinor(

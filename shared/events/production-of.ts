@@ -1,8 +1,8 @@
 import type { Event } from './event'
 
 /**
- * The id of a performance's production. An event without one is its own single-date production. Names are ignored,
- * because a venue may stage *Cinderella* more than once.
+ * The id of a performance's production. An event without a production counts as its own single-date production. Names are
+ * ignored, because a venue may stage *Cinderella* more than once.
  */
 export const productionOf = ({ productionId, eventId }: Pick<Event, 'eventId' | 'productionId'>): string =>
   productionId ?? eventId

@@ -50,7 +50,7 @@ export type PriceList = z.infer<typeof priceList>
 
 const production = z.looseObject({
   productionId: id,
-  /** The name of its next performance, falling back to its last. */
+  /** The name of the production's next performance or, if there is none, its last. */
   name: z.string(),
   /** All dates, earliest first. */
   dates: z.array(productionDate),
@@ -98,7 +98,7 @@ export const productionsContract = {
     .input(newEvent.extend({ productionId }))
     .output(event)
     .errors({ ...cannotEdit, ...refusing('IN_THE_PAST') }),
-  /** Adds these events to the production, unless they already belong to one with other dates. */
+  /** Adds these events to the production, except those that already belong to a production with other dates. */
   joinProduction: writes('manager')
     .input(z.strictObject({ productionId, eventIds }))
     .output(z.looseObject({}))
@@ -121,7 +121,8 @@ export const productionsContract = {
     .errors(cannotEdit),
   /**
    * Applies these prices and new ticket types to the chosen performances. Held, reserved and sold tickets keep their
-   * price. `skipped` lists performances that are over or cancelled, or that differ in currency, ticket types or zones.
+   * price. `skipped` lists performances that are over or cancelled, or that have a different currency, ticket types or
+   * zones.
    */
   priceProduction: writes('manager')
     .input(

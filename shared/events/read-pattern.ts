@@ -15,9 +15,9 @@ interface Clause {
   days: DateSpan[]
   turns: WeekdayRecurrence[]
   times: string[]
-  /** For an exception: the clause that it follows without a comma. */
+  /** For an exception: the preceding clause, if no comma separates the two. */
   follows?: Clause | undefined
-  /** Its first word. */
+  /** The clause's first word. */
   text: string
 }
 
@@ -25,8 +25,8 @@ const everyWeekday = [0, 1, 2, 3, 4, 5, 6]
 
 /**
  * Parses a pattern such as `Tuesday to Friday 19:30, Saturday 14:30 and 19:30, not on the 24th`. Days must consistently
- * come either before or after their times. A time without days applies to every day. No word is ignored: any that cannot
- * be interpreted is reported as a problem.
+ * come either before or after their times. A time without days applies to every day. Words that cannot be interpreted are
+ * reported as problems, never ignored.
  */
 export function readPattern(typed: string): DatePattern | PatternProblem {
   const read = inContext(wordsOf(typed))
@@ -55,7 +55,10 @@ export function readPattern(typed: string): DatePattern | PatternProblem {
   return { week, also: wanted.flatMap(dated), not: unwanted.flatMap(dated), ...read.limits }
 }
 
-/** Puts the days first in `7.30pm Tue-Sat, 2.30pm Sat`, if every time before the exceptions is directly followed by its days. */
+/**
+ * Reorders a pattern such as `7.30pm Tue-Sat, 2.30pm Sat` to put the days first. This is done only if every time, up to
+ * the exceptions, is directly followed by its days.
+ */
 function daysFirst(words: readonly PatternToken[]): readonly PatternToken[] {
   const letters: Partial<Record<PatternToken['is'], string>> = { time: 't', comma: ',', not: '!' }
   const [shape = ''] = words

@@ -8,14 +8,20 @@ export const eventRefusals = {
     status: 409,
     data: z.looseObject({
       places: z.array(placeRef),
-      /** If a multi-part step stopped midway: the places already unblocked, and those still blocked. */
+      /**
+       * Set if a multi-part step stopped midway. `done` lists the places already unblocked, and `left` lists those still
+       * blocked.
+       */
       done: z.array(placeRef).optional(),
       left: z.array(placeRef).optional(),
     }),
   },
   /** An area cannot shrink below the number of its claimed places. */
   CAPACITY_CLAIMED: { status: 409, data: z.looseObject({ areaName: z.string(), claimed: z.number() }) },
-  /** An event, area or ticket type with claimed places cannot be removed, and the event's currency cannot change. */
+  /**
+   * An event, area or ticket type cannot be removed while it has claimed places. Claimed places also prevent changing the
+   * event's currency.
+   */
   STILL_CLAIMED: {
     status: 409,
     data: z.looseObject({ name: z.string(), start: z.string().optional(), claimed: z.number() }),

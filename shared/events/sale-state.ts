@@ -10,7 +10,10 @@ export function saleStateOf(event: EventSalePeriod, nowMs: number): SaleState {
   return salesEndMs(event) <= nowMs ? 'ended' : 'on-sale'
 }
 
-/** The date whose state represents a run: one on sale, otherwise the first to open, otherwise one that is not cancelled. */
+/**
+ * The date that represents a run's sale state. Prefers a date that is on sale, then the first to go on sale, then any
+ * that is not cancelled.
+ */
 export function leadingSale(dates: readonly EventSalePeriod[], nowMs: number): EventSalePeriod | undefined {
   const those = (state: SaleState) => dates.filter(date => saleStateOf(date, nowMs) === state)
   const opening = those('not-yet').sort(

@@ -15,7 +15,7 @@ export const minutesBefore = (start: string, instant: string): number =>
 export const instantBefore = (start: string, minutes: number): string =>
   new Date(Date.parse(start) - minutes * 60_000).toISOString()
 
-/** Events have no duration. One without an end is assumed to occupy its hall for this many hours. */
+/** Events have no duration field. An event without an end is assumed to occupy its hall for this many hours. */
 export const usualHours = 3
 
 /** When and where an event takes place. `start` and `end` are instants. */
@@ -40,7 +40,10 @@ function spanOf<T extends HallBooking>(booking: T) {
   return { booking, fromMs: Date.parse(booking.start), untilMs: endMsOf(booking) }
 }
 
-/** Pairs each booking in `wanted` with one that overlaps it in the same hall, from `booked` or earlier in `wanted`. */
+/**
+ * Pairs each booking in `wanted` with an overlapping booking in the same hall. The other booking comes from `booked` or
+ * from earlier in `wanted`.
+ */
 export function overlapsOf<T extends HallBooking>(
   wanted: readonly T[],
   booked: readonly T[],

@@ -63,8 +63,8 @@ const isSame = (a: ListEntry, b: ListEntry) =>
   a.name === b.name && isSameRule(a, b) && whereText(a) === whereText(b)
 
 /**
- * Applies a change to a list. Idempotent. An entry renamed to an existing name merges with that entry and takes its
- * address; price types never merge.
+ * Applies a change to a list. Idempotent. If an entry is renamed to an existing name, it merges with the existing entry
+ * and takes that entry's address. Price types never merge.
  * @throws Refusal `EDITED_MEANWHILE` if someone else has changed the entry or taken the name
  */
 export function changedList(entries: readonly ListEntry[], change: ListChange): ListEntry[] {

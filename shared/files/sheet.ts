@@ -6,7 +6,7 @@ export interface SheetLine {
   cells: string[]
   /** Each cell's background colour. Workbooks only. */
   fills?: (string | undefined)[]
-  /** Some of its text is struck through. Workbooks only. */
+  /** Some of the row's text is struck through. Workbooks only. */
   isStruck?: boolean | undefined
 }
 
@@ -18,7 +18,7 @@ export interface Sheet {
   isCut?: boolean
 }
 
-/** Cells further right are not read. */
+/** Columns beyond this limit are not read. */
 export const columnsAtMost = 2_000
 /** Twice the number of seats in the largest plan. */
 const linesAtMost = 120_000

@@ -23,7 +23,7 @@ function decoded(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
-    // Without `stream`, some releases of Node decode it as Latin-1, which lacks € and –.
+    // Without `stream`, some Node releases decode Windows-1252 as Latin-1, which lacks € and –.
     return new TextDecoder('windows-1252').decode(bytes, { stream: true })
   }
 }

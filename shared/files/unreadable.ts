@@ -28,7 +28,7 @@ export class UnreadableFile extends Error {
   }
 }
 
-/** Call it before reading a file's content. @throws UnreadableFile */
+/** Call this before reading a file's content. @throws UnreadableFile */
 export function checkSize(bytes: number): void {
   if (bytes > bytesAtMost) throw new UnreadableFile('too-large', bytesAtMost)
 }

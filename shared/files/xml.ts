@@ -1,7 +1,10 @@
 import { parseXml, XmlElement, XmlError } from '@rgrove/parse-xml'
 import { UnreadableFile } from './unreadable'
 
-/** The root of a document. Entities that it declares are not expanded. @throws UnreadableFile */
+/**
+ * Parses a document and returns its root element. Entities declared in the document are not expanded.
+ * @throws UnreadableFile
+ */
 export function xmlOf(text: string): XmlElement {
   try {
     const { root } = parseXml(text.trimStart(), { ignoreUndefinedEntities: true })

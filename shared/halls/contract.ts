@@ -40,7 +40,7 @@ export const hallsContract = {
   /** Streams the list of all halls. */
   list: reads('manager').output(eventIterator(hallList)),
   read: reads('manager').input(z.strictObject(planVersionId.shape)).output(packed).errors(cannotEdit),
-  /** The newest plan of a layout, straight from the cluster. `textId` is absent if nothing was saved yet. */
+  /** The newest plan of a layout, straight from the cluster. `textId` is absent if nothing has been saved yet. */
   readNewest: reads('manager')
     .input(ofLayout)
     .output(packed.extend({ textId: z.string().optional() }))
@@ -89,7 +89,7 @@ export const hallsContract = {
     )
     .output(none)
     .errors(cannotSave),
-  /** Makes the stored pieces the layout's draft. */
+  /** Saves the stored pieces as the layout's draft. */
   save: writes('manager')
     .input(byEditor.extend({ textId: id, pieces: z.number().int().min(1).max(piecesAtMost) }))
     .output(z.looseObject({ version: z.number() }))

@@ -4,7 +4,7 @@ import { instant, planVersionId } from '../events/event'
 import { standingArea } from './plan'
 import { fixture, zone } from './venue'
 
-/** The length of one piece of a packed plan in characters, and the maximum number of pieces. */
+/** The length in characters of one piece of a packed plan, and the maximum number of pieces. */
 export const pieceLength = 600_000
 export const piecesAtMost = 20
 
@@ -17,7 +17,7 @@ export const hall = z.looseObject({
   name: hallName,
   licensedCapacity: licensedCapacity.optional(),
   layouts: z.array(z.looseObject({ layoutId: id, name: hallName })),
-  /** The only window that may save this hall's plans. Another window can take over. */
+  /** The only window that is allowed to save this hall's plans. Another window can take over. */
   editor: z.looseObject({ editorId: id, username: nameId, terminalId: id, since: instant }).optional(),
 })
 export type Hall = z.infer<typeof hall>
@@ -26,8 +26,8 @@ export type Hall = z.infer<typeof hall>
 const publishedSection = z.looseObject({ areaId: id, sectionId: id, name: z.string(), seats: z.number() })
 
 /**
- * One version of a layout. A layout has at most one draft and one published version, as publishing retires the previous
- * one. Existing performances keep a retired version, but new ones cannot use it.
+ * One version of a layout. A layout has at most one draft and one published version, because publishing retires the
+ * previous version. Existing performances keep a retired version, but new ones cannot use it.
  */
 export const planVersion = planVersionId.extend({
   state: z.enum(['draft', 'published', 'retired', 'other']),
@@ -37,7 +37,7 @@ export const planVersion = planVersionId.extend({
   textId: id,
   pieces: z.number().int().min(1),
   places: z.number().int().min(0),
-  /** Tills sell from these four fields. They are empty in a draft. */
+  /** These four fields hold the data that tills need for selling. They are empty in a draft. */
   sections: z.array(publishedSection),
   standing: z.array(standingArea),
   zones: z.array(zone),

@@ -5,7 +5,7 @@ export interface Numbering {
    * the centre block 101, 102…, with odd numbers in the left block and even numbers in the right.
    */
   scheme: 'consecutive' | 'odd' | 'even' | 'odd-left' | 'odd-right' | 'hundreds'
-  /** The lowest number; by default 1. */
+  /** The lowest number. Defaults to 1. */
   first?: number | undefined
   /** Counts from the right end of the row. */
   isFromRight?: boolean | undefined
@@ -44,7 +44,7 @@ export function seatLabels(blocks: readonly number[], numbering: Numbering): str
 export interface Lettering {
   /** Labels to skip, such as `I` and `O`. Longer labels containing a skipped letter are skipped too. */
   without?: readonly string[] | undefined
-  /** After Z come AA, BB, CC instead of AA, AB, AC. */
+  /** The labels after Z are AA, BB, CC instead of AA, AB, AC. */
   isDoubling?: boolean | undefined
 }
 
@@ -58,7 +58,7 @@ export function rowLabels(
   const isSkipped = (label: string) =>
     skipped.some(one => (/^[A-Z]$/.test(one) && !/\d/.test(label) ? label.includes(one) : label === one))
   const labels: string[] = []
-  // The bound ends the loop if every label is skipped.
+  // The limit on `n` ends the loop even if every label is skipped.
   for (let label = first, n = 0; labels.length < count && n < count * 30; n++) {
     if (!isSkipped(label.toUpperCase())) labels.push(label)
     label = labelAfter(label, isDoubling)

@@ -1,7 +1,7 @@
-/** The placeholder row for seats without one, as in a box. Screens and printed documents omit it. */
+/** The placeholder for seats that have no row, as in a box. Screens and printed documents omit it. */
 export const noRow = '–'
 
-/** `Stalls: 300 seats` is not a box. */
+/** The maximum number of seats in a box, so that `Stalls: 300 seats` is not mistaken for a box. */
 export const boxSeatsAtMost = 40
 
 /** A seat's label as stored in orders. It is always in English; screens and printed documents parse and translate it. */

@@ -9,7 +9,7 @@ import { fixture, outline, seatMarks, zone } from './venue'
 export const seatsAtMost = 60_000
 /** The maximum number of seats in a section. A published section is a single etcd value, limited to 1.5 MiB. */
 export const sectionSeatsAtMost = 5_000
-/** The maximum number of sections and standing areas in a plan. A performance writes them all in one transaction. */
+/** The maximum number of sections and standing areas in a plan. A performance's areas are written in one transaction. */
 export const areasAtMost = 400
 /** The maximum number of price zones in a plan. */
 export const zonesAtMost = 200
@@ -32,7 +32,7 @@ const planSeat = z.looseObject({
   label,
   x: coordinate,
   y: coordinate,
-  /** The `zoneId` of its price zone. A plan is published only when every seat has one. */
+  /** The `zoneId` of the seat's price zone. A plan can be published only when every seat has a zone. */
   zone: id.optional(),
   kind: seatKind.exclude(['other']),
   /** For a companion seat: the `seatId` of its wheelchair space, in the same section. */
@@ -40,7 +40,7 @@ const planSeat = z.looseObject({
   /** For a wheelchair space: the ordinary seats in its section that it replaces. */
   insteadOf: z.array(id).min(1).max(4).optional(),
   ...seatMarks,
-  /** Every new performance holds the seat back for this purpose. */
+  /** The purpose for which the seat is held back in every new performance. */
   heldFor: holdKind.optional(),
   /** The seat can be removed, for example for an orchestra pit. */
   isRemovable: z.boolean().optional(),
@@ -51,7 +51,7 @@ export type PlanSeat = z.infer<typeof planSeat>
 const planRow = z.looseObject({ label, isTable: z.boolean().optional(), seats: z.array(planSeat) })
 export type PlanRow = z.infer<typeof planRow>
 
-/** The floor that an area is on, and the door that leads to it. A seat may name a door of its own. */
+/** The floor that an area is on, and the door that leads to it. Individual seats can override the door. */
 const whereabouts = { level: z.string().max(40).optional(), door: seatMarks.door }
 
 /** `areaId` is stable across all versions and layouts, and becomes the id of each performance's area. */

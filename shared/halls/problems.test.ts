@@ -3,7 +3,7 @@ import { gridPlan } from '../testing/grid-plan'
 import { emptyPlan, type HallPlan, type PlanSeat } from './plan'
 import { problemsOf } from './problems'
 
-/** One row of four seats, of which the second is changed. */
+/** One row of four seats, with `part` applied to the second seat. */
 const withSecond = (part: Partial<PlanSeat>) =>
   gridPlan({ rows: 1, seats: 4, change: ({ label }) => (label === '2' ? part : {}) })
 const found = (plan: HallPlan, licensed?: number) =>

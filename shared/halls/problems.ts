@@ -31,7 +31,7 @@ export const stopsPublishing = {
 }
 export type ProblemKind = keyof typeof stopsPublishing
 
-/** One problem covers all affected seats. */
+/** A single problem covers all the seats that it affects. */
 export interface PlanProblem {
   kind: ProblemKind
   seats: FoundSeat[]
@@ -43,7 +43,7 @@ export interface PlanProblem {
   name?: string
 }
 
-/** Seats closer than this, in seat widths, overlap. */
+/** Two seats overlap if they are closer than this many seat widths. */
 const spot = 0.4
 
 /** A plan's problems, most severe first. @param licensed the hall's licensed capacity */
@@ -106,7 +106,7 @@ function doubled<T>(things: readonly T[], keyOf: (thing: T) => string): T[] {
   return [...twice]
 }
 
-/** Untouched sections keep their identity across edits, so the editor rechecks only the changed ones. */
+/** Unchanged sections keep their object identity across edits, so the editor rechecks only the changed ones. */
 function oncePerSection(find: (seats: FoundSeat[]) => FoundSeat[]) {
   const known = new WeakMap<PlanSection, FoundSeat[]>()
   return (section: PlanSection): FoundSeat[] => {

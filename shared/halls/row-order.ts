@@ -1,6 +1,6 @@
 import type { Seat } from './venue'
 
-/** A point of the plan, in seat widths. */
+/** A point on the plan, in seat widths. */
 export interface Point {
   x: number
   y: number
@@ -25,10 +25,13 @@ export function extent(values: readonly number[]): {
   return { low, high, middle: (low + high) / 2, length: high - low }
 }
 
-/** No other seat fits between two that are closer than this, in seat widths. */
+/** If two seats are closer than this many seat widths, no other seat fits between them. */
 const touchingBelow = 1.4
 
-/** A row's seats in physical order, whatever their numbers or its shape. It repeatedly adds the seat nearest to either end. */
+/**
+ * Sorts a row's seats into physical order by repeatedly adding the seat nearest to either end. This works for any
+ * numbering and any shape of row.
+ */
 export function inOrder(seats: readonly Seat[]): Seat[] {
   const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length
   const along = (a: Seat, b: Seat) => (runsSideways ? a.x - b.x : a.y - b.y) || a.slot - b.slot

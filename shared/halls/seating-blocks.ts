@@ -26,9 +26,9 @@ export interface SeatingBlock {
 
 /** Seats further apart than this, in pitches, have an aisle between them. */
 export const aisleFrom = 1.5
-/** Even the armchairs in a box are no further apart than this, in seat widths. */
+/** The widest seat spacing, in seat widths. Even the armchairs in a box are no further apart. */
 const widestPitch = 2.5
-/** The best row's distance from the stage front, in seat widths. Closer rows have to look up, and further ones see less. */
+/** The best row's distance from the stage front, in seat widths. Closer in, people look up; further back, they see less. */
 const bestDepth = 8
 /** Sideways distance is penalised less than distance towards the back. */
 const sidewaysWeight = 0.5
@@ -43,7 +43,8 @@ const laidOut = new WeakMap<Section, { stage: Stage | undefined; blocks: readonl
 /**
  * A section's blocks, starting with the one that has the best seat. Without `spares`, the result is cached per section.
  * @param stage the stage that the seats face; by default, a point in front of the section's centre
- * @param spares wheelchair spaces to use instead of the seats they replace. All other such spaces are omitted
+ * @param spares wheelchair spaces to use instead of the seats they replace. Any other spaces that replace seats are
+ * omitted
  */
 export function blocksOf(
   section: Section,
@@ -79,7 +80,7 @@ function layOut(section: Section, stage: Stage | undefined, spares: readonly Sea
     .sort((a, b) => a.lowestCost - b.lowestCost)
 }
 
-/** The lower quartile of the steps, which ignores aisles. Needs at least three steps. */
+/** The lower quartile of the distances between seats, so that aisles are ignored. Needs at least three distances. */
 function pitchOf(steps: readonly number[]): number | undefined {
   if (steps.length < 3) return undefined
   const step = Float64Array.from(steps).sort()[Math.floor(steps.length / 4)] ?? 1

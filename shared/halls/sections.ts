@@ -4,7 +4,7 @@ import { areaIdOf, type Seat, type Section, type Stage, seatIdOf, stagesAmong } 
 /** Gives each seat of a section its slot. */
 export type SlotOf = (seatId: string) => number
 
-/** Converts a plan section to the form that tills sell from, without its `sectionId` yet. */
+/** Converts a plan section to the form that tills use for selling. The result has no `sectionId` yet. */
 export function sectionFrom(plan: HallPlan, of: PlanSection, venueId: string, slotOf: SlotOf) {
   const { areaId, name, level } = of
   const ids = new Set(of.rows.flatMap(row => row.seats.map(seat => seat.seatId)))
@@ -57,7 +57,7 @@ export function slotsAfter(earlier: readonly Section[]): SlotOf {
   }
 }
 
-/** Builds a plan from sections stored before halls had plans. Their seats keep their slots when it is published. */
+/** Builds a plan from sections stored before halls had plans. The seats keep their slots when the plan is published. */
 export function planFromSections(sections: readonly Section[], stages: readonly Stage[]): HallPlan {
   const zones = new Set(sections.flatMap(({ rows }) => rows.flatMap(row => row.seats.map(seat => seat.zone))))
   return {

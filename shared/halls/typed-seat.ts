@@ -7,7 +7,7 @@ const plain = (text: string): string =>
     .filter(word => !/^(row|seats?|reihe|platze?)$/.test(word))
     .join(' ')
 
-/** The text itself, plus each seat in a trailing range. An order number such as `F02-001677` is not a range. */
+/** The text itself, plus each seat in any range at its end. An order number such as `F02-001677` is not a range. */
 function readingsOf(typed: string): string[] {
   const [, before, first, last] = /^(.*\D)([1-9]\d{0,2}) ?[-–] ?([1-9]\d{0,2})\s*$/.exec(typed) ?? []
   const length = before ? Number(last) - Number(first) + 1 : 0
@@ -16,7 +16,7 @@ function readingsOf(typed: string): string[] {
 
 /**
  * Tests whether a search matches a sold place: `F 12`, `12F`, `row F seat 12` or `F 12-14`, optionally preceded by the
- * section. A seat in a box requires the box's name.
+ * section. To match a seat in a box, the search must include the box's name.
  */
 export function seeksSeat(typed: string): (place: { areaName?: string; placeLabel: string }) => boolean {
   const readings = /\d/.test(typed) ? readingsOf(typed) : []

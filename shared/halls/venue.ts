@@ -18,7 +18,7 @@ export const seatMarks = {
   door: z.string().min(1).max(20).optional(),
   /** Why the view is restricted. */
   viewNote: z.string().min(1).max(80).optional(),
-  /** Best available ranks seats by grade, 1 first, then by position. The default grade is 3. */
+  /** The best-available rule ranks seats by grade (1 is best), then by position. The default grade is 3. */
   grade: z.number().int().min(1).max(5).optional(),
 }
 
@@ -58,7 +58,7 @@ export const zone = z.looseObject({
 })
 export type Zone = z.infer<typeof zone>
 
-/** Something on a hall's plan that is not sold. With one point it is just a label; with two, a line. */
+/** Something on a hall's plan that is not sold. A fixture with one point is just a label, and one with two is a line. */
 export const fixture = z.looseObject({
   fixtureId: id,
   kind: z.enum(['stage', 'aisle', 'table', 'door', 'other']),
@@ -81,7 +81,7 @@ export const stagesAmong = (fixtures: readonly Fixture[]): Stage[] =>
   )
 
 /**
- * A section's geometry: the source of truth for what a seated area sells. A section published from a hall's plan is
+ * A section's geometry, which determines the seats that an area sells. A section published from a hall's plan is
  * immutable: each version has its own `sectionId`, and all versions share the `areaId`.
  */
 export const section = z.looseObject({

@@ -11,14 +11,17 @@ import { guestsAtOnce } from './guest-lines'
 import { ruledKinds } from './rules'
 import { holdRules } from './rules-shape'
 
-/** A performance's places that are blocked on the same terms. `due` lists those now due for release under their kind's rule. */
+/**
+ * A performance's places that are blocked on the same terms. `due` lists those that are now due for release under the
+ * rule for their kind.
+ */
 const hold = z.looseObject({ why: blockWhy, ranges: z.array(slotRange), due: z.array(slotRange) })
 export type HouseSeatHold = z.infer<typeof hold>
 
 const houseSeatsOfEvent = z.looseObject({
   holds: z.array(hold),
   rules: holdRules,
-  /** How many other performances of its run are still to come. */
+  /** The number of other upcoming performances in the same run. */
   otherDates: z.number(),
   /** The agencies whose final list has not arrived. */
   awaited: z.array(z.string()).optional(),
@@ -31,7 +34,7 @@ const inRun = z.looseObject({
     z.looseObject({
       start: instant,
       count: z.number(),
-      /** The labels of the requested seats that it could not be applied to. */
+      /** The labels of the requested seats that the step could not be applied to. */
       missing: z.array(z.string()).optional(),
       /** After a release: how many places the hold still has. */
       left: z.number().optional(),
@@ -52,11 +55,11 @@ const guest = z.looseObject({
   isFree: z.boolean(),
   /** Returned places would go on sale, because their hold has expired or expires within a minute. */
   isHoldOver: z.boolean().optional(),
-  /** How many of its places would be held again. After an exchange, that may be only some. */
+  /** How many of the guest's places would be held again if returned. After an exchange, this may not be all of them. */
   heldAgain: z.number().optional(),
   /** Returned places would be held again, even though their hold is due for release. */
   isHoldDue: z.boolean().optional(),
-  /** How many of them have been admitted. */
+  /** How many people in the guest's party have been admitted. */
   came: z.number().optional(),
 })
 export type Guest = z.infer<typeof guest>
@@ -80,7 +83,10 @@ export const houseSeatsContract = {
     )
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Blocks these places, where available, in the run's other performances. `releaseAt` keeps the same offset from each start. */
+  /**
+   * Blocks these places, where available, in the run's other performances. `releaseAt` keeps the same offset from each
+   * start time.
+   */
   blockInRun: writes('manager')
     .input(stepOnSlots.extend(blockTerms.shape))
     .output(inRun)
@@ -107,8 +113,9 @@ export const houseSeatsContract = {
     .input(ofEvent)
     .output(z.looseObject({ guests: z.array(guest) })),
   /**
-   * Creates an order of free tickets for each name, using places from one hold. A name already on the list gets only its
-   * missing places, so an interrupted list can simply be resent. If there are too few places, no guests are added.
+   * Creates an order of free tickets for each name, using places from one hold. A guest who is already on the list gets
+   * only the missing places, so an interrupted list can simply be resent. If there are too few places, no guests are
+   * added.
    */
   addGuests: writes('manager')
     .input(

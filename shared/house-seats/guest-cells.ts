@@ -89,10 +89,10 @@ const countOrSeat = new RegExp(
   'i',
 )
 
-/** A name has no digits, symbols or brackets. Only an organisation's name, such as `Radio 1`, may end in a number. */
+/** A name has no digits, symbols or brackets, except that an organisation's name can end in a number (`Radio 1`). */
 const fitsName = (name: string) => nameWords.test(name.replace(isOrganisation(name) ? / \d+$/ : namesake, ''))
 
-/** A host may contain a number, as in `Channel 4`, but must not be a count, a seat or a yes/no answer. */
+/** A host's name can contain a number, as in `Channel 4`, but must not be a count, a seat or a yes/no answer. */
 export const fitsHost = (host: string): boolean =>
   hostWords.test(host) && !countOrSeat.test(host) && !yes.test(host) && !no.test(host)
 

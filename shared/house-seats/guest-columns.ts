@@ -11,7 +11,7 @@ import {
   yes,
 } from './guest-cells'
 
-/** Identifies a column by its whole folded heading. `companions` excludes the guest. */
+/** Patterns that identify a column by its whole folded heading. The `companions` count excludes the guest. */
 const headings = {
   name: /^((full |guest |guest s )?names?|namen|attendee|invitee|who)$/,
   first: /^((first|given|fore|christian|vor) ?names?|first)$/,
@@ -29,7 +29,7 @@ const kinds = Object.keys(headings) as GuestColumnKind[]
 function kindOf(title: string, at: number): GuestColumnKind | undefined {
   if (/^[-–#]$|^[-–] ?\S/.test(title)) return 'unused'
   const words = folded(title.replace('+', 'plus '))
-  // In any other position, this column could equally hold the number or names of companions.
+  // Unless it comes first, this column could hold either the number of companions or their names.
   if (/^(guests?|gast|gaste)$/.test(words)) return at === 0 ? 'name' : undefined
   return kinds.find(kind => headings[kind].test(words))
 }
@@ -50,7 +50,7 @@ export function sheetHeadedBy(line: string): GuestSheetFormat | undefined {
   const columns = all.map((kind, at) =>
     (kind === 'name' && hasBothParts) || (kind !== 'unused' && all.indexOf(kind) < at) ? undefined : kind,
   )
-  // `Last, James` is a guest, and so is `Guest, Ann`.
+  // `Last, James` and `Guest, Ann` are guests' names, not headings.
   const needed = /^(last|first|guest|gast)$/i.test(titles[0] ?? '') && separator === ',' ? 2 : 1
   const hasName = columns.some(kind => kind === 'name' || kind === 'first' || kind === 'last')
   return hasName && columns.filter(Boolean).length >= needed ? { separator, columns, titles } : undefined

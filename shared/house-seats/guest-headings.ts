@@ -17,8 +17,8 @@ const answers =
 const saysTerms = (words: string) => terms.test(words) || answers.test(words)
 
 /**
- * Whether the supposed host could instead be a day, a price or a remark. The Sunday Times is a newspaper, and someone who
- * capitalises the guest's name would capitalise the host's too.
+ * Whether the supposed host could instead be a day, a price or a remark. `The Sunday Times` counts as a newspaper, not a
+ * day. Case is also a clue: someone who capitalises the guest's name would capitalise the host's too.
  */
 export function mayBeTerms({ name, host }: { name: string; host: string }): boolean {
   const isSmall = /^(?!(the|die|der|das) )\p{Ll}\P{Lu}*$/u.test(host) && /\p{Lu}/u.test(name)
@@ -26,8 +26,8 @@ export function mayBeTerms({ name, host }: { name: string; host: string }): bool
 }
 
 /**
- * Reads a line that ends in a colon. It must be the list's title or clearly a host; anything else could be a price or
- * another night, and produces a warning.
+ * Reads a line that ends in a colon. Unless it is the list's title or clearly a host, it produces a warning, because it
+ * could be a price or another night.
  * @param title the performance's name
  */
 export function readHeading(

@@ -18,7 +18,7 @@ export interface ReadLine extends Partial<GuestWarning> {
 /** A name appears only once across a performance's lists, regardless of host. */
 export const guestKey = ({ name }: Pick<ListedGuest, 'name'>): string => personKey(name)
 
-/** Matches the folded line. */
+/** Matches the folded text of a totals line. */
 const total =
   /^(grand |sub ?)?(totals?|sum|summe|(ins)?gesamt)( (guests|tickets|seats|places|comps|gaste|karten|platze))?( \d|$)/
 /** Matches a folded placeholder name for places not yet assigned. */
@@ -32,7 +32,7 @@ const ofMany =
 const greeting =
   /^((hi|hello|dear|hallo|lieber?)( [^\d,]+)?[,!]$|best,$|((many )?thanks|thank you|cheers|(\w+ )?regards|best wishes|sent from|danke|vielen dank|(\S+ ){0,2}grü(ß|ss)en?|von meinem)\b)/i
 
-/** Whether a line outside a sheet may be a heading. A number of places rules that out. */
+/** Whether a line outside a sheet could be a heading. A line that gives a number of places cannot be one. */
 function mayBeHeading(typed: string, title: string): boolean {
   const words = folded(typed)
   if (/^(guest ?list|gasteliste)\b/.test(words) || words === folded(title)) return true

@@ -18,7 +18,7 @@ import {
   yes,
 } from './guest-cells'
 
-/** A folded text that names a group of guests. */
+/** Matches folded text that names a group of guests. */
 export const group =
   /^(the )?(presse?|media|vips?|band|cast|crew|staff|board|sponsor(s|en)|family|friends|comps)$/
 
@@ -57,15 +57,15 @@ const noSurname = new RegExp(
   `(?<=\\S \\S+ )(${papers}|${stations}|times|examiner|echo|news|magazine|zeitung|presse?|vip|aaa|\\bout|\\bno|standby|reserve|sick|photographer|reviewer|critic|journalist|editor|agent|manager|driver|producer|director|promoter|fotograf(in)?|kritiker(in)?|cast|crew|staff|board|sponsor|(mon|tues|wednes|thurs|fri|satur|sun)day|(mon|diens|donners|frei|sams|sonn)tag|mittwoch)$`,
   'i',
 )
-/** A name of two to four words before a bare number, unless its last word is one that takes a number itself. */
+/** Matches a name of two to five words followed by a bare number, unless the number belongs to the last word (`Radio 1`). */
 const beforeBareNumber = new RegExp(
   `^(\\p{L}[^\\s,;(]*(?: \\p{L}[^\\s,;(]*){1,4})(?<! (?:${stations}|channel|radio|row|seats?|table|box|reihe|platz|tisch|loge)) (\\d+)$`,
   'iu',
 )
-/** Only the number in a station's name is definitely not a count. */
+/** Matches a number that could be a count, which is any number outside a station's name. */
 const looseNumber = new RegExp(`(?<!Radio |Channel )\\b(${numeral})\\b`, 'i')
 
-/** Anything else next to a name could equally be a remark, a companion or the next guest. */
+/** Whether the text is clearly a host. Other text next to a name could be a remark, a companion or the next guest. */
 export const isPlainlyHost = (text: string) =>
   (isOrganisation(text) || group.test(folded(text)) || outlet.test(text)) && !looseNumber.test(text)
 
@@ -76,7 +76,7 @@ function withoutHost(text: string): { rest: string; host: string } {
 
 const particle =
   'van|von|de[nrl]?|della|di|da|du|la|le|zu|al|bin|(?:mac|nic|mhic)(?: an| giolla)?|mc|ní|uí|ó|st\\.?'
-/** `Lovelace, Ada Mary` or `Ó Súilleabháin, Seán`. */
+/** Matches a name written surname first, such as `Lovelace, Ada Mary` or `Ó Súilleabháin, Seán`. */
 const filedName = new RegExp(`^(?:[^ ,]+, *[^ ,]+(?: [^ ,]+)?|(?:(?:${particle}) )+[^ ,]+, *[^ ,]+)$`, 'i')
 const smallWord = new RegExp(`^(${particle}|and|und|the|of|family|an|[dl]['’].+|[th][A-ZÁÉÍÓÚ].+)$`)
 
@@ -92,14 +92,14 @@ function doubtAbout(text: string): GuestWarning | undefined {
   return unread ? { problem: 'host', unread } : undefined
 }
 
-/** Where no separator ends the name, it must not read like a sentence. */
+/** Whether a name reads like a sentence. This matters when no separator marks the end of the name. */
 function isSentence(name: string): boolean {
   const words = name.replace(namesake, '').split(/ +/)
   if (name === name.toLowerCase()) return words.length > 3
   return words.length > 5 || words.some(word => /^\p{Ll}/u.test(word) && !smallWord.test(word))
 }
 
-/** `Ada Lovelace, 2, The band` or `Tom Hale, Irish Times, 2`. */
+/** Reads a line made of cells, such as `Ada Lovelace, 2, The band` or `Tom Hale, Irish Times, 2`. */
 function inCells(cells: readonly string[], at: number, count: number, separator: string): ParsedGuest {
   const { rest, host: before } = withoutHost(cells.slice(0, at).join(separator === ',' ? ', ' : separator))
   const [host = '', beyond] = [before, ...cells.slice(at + 1).map(unquoted)].filter(Boolean)
@@ -110,7 +110,7 @@ function inCells(cells: readonly string[], at: number, count: number, separator:
   )
 }
 
-/** A name with at most one mark, and at most one host before or after that. */
+/** Reads a name followed by an optional count and an optional host, in either order. */
 function inWords(line: string): ParsedGuest {
   const outer = withoutMark(line)
   const { rest, host } = withoutHost(outer.rest)
@@ -127,7 +127,7 @@ function inWords(line: string): ParsedGuest {
   if ('problem' in reading) return reading
   const [unread] = noSurname.exec(name) ?? []
   if (unread) return { problem: 'host', unread }
-  // `Kim Daly Ann Daly`
+  // Two people with the same surname, such as `Kim Daly Ann Daly`.
   if (/^\S+ (\S+) \S+ \1$/.test(name)) return { problem: 'pair' }
   if (isSeveral(name) && !isTotal) return { problem: 'count' }
   return isSentence(name) ? { problem: 'unclear' } : reading

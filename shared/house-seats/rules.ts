@@ -7,7 +7,7 @@ export type RuledKind = (typeof ruledKinds)[number]
 
 export const holdColours = ['blue', 'violet', 'red', 'grey', 'green', 'orange', 'pink'] as const
 export const holdSellers = ['cashier', 'manager', 'nobody'] as const
-/** `either` is the rule for unsold wheelchair spaces: they are released when their section or their price sells out. */
+/** `either` releases places when their section or their price sells out. It is the rule for unsold wheelchair spaces. */
 export const soldOutRules = ['never', 'section', 'price', 'either'] as const
 
 export type HoldRule = {
@@ -17,7 +17,7 @@ export type HoldRule = {
   /** The hold is due for release this many minutes before the start. */
   minutesBefore: number | null
   whenSoldOut: (typeof soldOutRules)[number]
-  /** A due hold goes on sale automatically. Otherwise the Front of house screen offers to release it. */
+  /** Whether a hold goes on sale automatically when it is due. If not, the Front of house screen offers to release it. */
   goesByItself: boolean
 }
 export type HoldRules = Record<RuledKind, HoldRule>
@@ -34,7 +34,7 @@ export const usualHoldRules: HoldRules = {
   quota: { ...kept, letter: 'Q', colour: 'pink', soldBy: 'manager', minutesBefore: 120 },
 }
 
-/** The kind whose rule applies to a block. Withdrawn slots and kinds from later releases have none. */
+/** The kind whose rule applies to a block. Undefined for withdrawn slots and for kinds from later releases. */
 export function ruledKindOf({ kind }: Pick<BlockWhy, 'kind'>): RuledKind | undefined {
   if (kind === 'withdrawn' || kind === 'other') return undefined
   return kind === 'kill' ? 'technical' : kind === 'companion' ? 'access' : kind

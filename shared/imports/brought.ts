@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 
-/** Stored inside each record that an import created or changed, so that it is erased along with the record. */
+/** Stored inside each record that an import created or changed, so that erasing the record also erases this data. */
 export const brought = z.looseObject({
   importId: id,
   /** A hash of the record as the import left it. If it still matches, the venue has not edited the record. */
@@ -13,7 +13,7 @@ export const brought = z.looseObject({
   production: z.string().optional(),
   /** For a performance: the import that set its first prices while it was a draft. */
   pricedIn: id.optional(),
-  /** For a performance: any of its price types that imports added to the venue's list. */
+  /** For a performance: the price types that it uses and that imports added to the venue's list. */
   priceTypes: z.array(z.string()).optional(),
   /** The previous values of the changed fields, or `null` where they were absent. Omitted if the import created the record. */
   before: z.record(z.string(), z.unknown()).optional(),

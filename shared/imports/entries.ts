@@ -9,10 +9,10 @@ import { eventDetails } from '../events/event-details'
 
 /* An entry is one row of a file, translated into the venue's own terms. An export produces the same entries. */
 
-/** Its id in the old system. */
+/** The record's id in the old system. */
 const oldId = z.string().min(1).max(200).optional()
 
-/** The old system has cancelled it. It is not created, and is cancelled here too if an earlier file imported it. */
+/** The record was cancelled in the old system. It is not created here, and is cancelled if an earlier file imported it. */
 const isCancelled = z.literal(true).optional()
 
 const customer = z.strictObject({
@@ -24,9 +24,9 @@ const customer = z.strictObject({
   isAddressPart: z.literal(true).optional(),
   /** The opt-outs apply to this person only, not to an address that someone else may share. */
   hasDied: z.literal(true).optional(),
-  /** An answer without `at` has no date in the file. */
+  /** `at` is absent if the file gives no date for the answer. */
   consents: z.partialRecord(z.enum(purposes), consent.partial({ at: true })).optional(),
-  /** How many earlier rows have the same name and postal address, and no email or telephone number. */
+  /** The number of earlier rows that have the same name and postal address but no email address or telephone number. */
   namesakes: z.number().int().min(1).optional(),
 })
 
@@ -58,13 +58,13 @@ const event = z.strictObject({
   priceMinor: priceMinor.optional(),
   /** Alternatively, one price per zone or standing area, using the plan's names. */
   partPrices: z.array(namedPrice).max(partPricesAtMost).optional(),
-  /** Additional prices, such as a child price. One with a `part` applies only to that zone or standing area. */
+  /** Additional prices, such as a child price. A price with a `part` applies only to that zone or standing area. */
   otherPrices: z
     .array(namedPrice.extend({ part: namedPrice.shape.name.optional() }))
     .max(otherPricesAtMost)
     .optional(),
   isOnSale: z.boolean(),
-  /** Its state or name shows that it is not on sale. If an earlier file put it on sale, it is taken off sale. */
+  /** The performance's state or name shows that it is not on sale. It is taken off sale if an earlier file put it on sale. */
   isWithheld: z.literal(true).optional(),
   isCancelled,
   /** The existing performance that was rescheduled to this time. */
@@ -84,7 +84,7 @@ const giftCard = z.strictObject({
 })
 const voucher = voucherSettings.omit({ eventIds: true }).extend({ code: nameId, isCancelled, isLeftOut })
 
-/** A date without a time is treated as noon, so a sale time is accurate only to within this margin. */
+/** The margin of error for a sale time, because a date without a time is treated as noon. */
 export const halfDayMs = 43_200_000
 
 /** The maximum number of tickets in one row. */
@@ -95,7 +95,10 @@ const sold = z.strictObject({
   /** Shared by all rows of an order. `key` is the same in every file that contains the order. */
   order: z.strictObject({
     key: z.string().min(1).max(1_000),
-    /** Replaces `key` if the file has an earlier buyer of the same name, because a later file may swap their order. */
+    /**
+     * Replaces `key` if an earlier buyer in the file has the same name, because a later file may list the two the other
+     * way round.
+     */
     lastingKey: z.string().min(1).max(1_000).optional(),
     number: z.string().min(1).max(80).optional(),
     at: instant.optional(),
@@ -105,7 +108,7 @@ const sold = z.strictObject({
     paidMinor: amountMinor.optional(),
     /** The file gives one total for the order, split evenly across its rows. */
     hasOneSum: z.boolean().optional(),
-    /** The file has all of the order's tickets for the file's performances. Any others from an earlier file are cancelled. */
+    /** The file lists all of the order's tickets for its performances, so any others from an earlier file are cancelled. */
     isWhole: z.boolean().optional(),
     /** The manager has confirmed that the file contains only additions. */
     onlyAdds: z.boolean().optional(),
@@ -116,7 +119,7 @@ const sold = z.strictObject({
   agency: z.strictObject({ name: nameId, isFinal: z.boolean() }).optional(),
   /** An existing performance, or one that the import creates. */
   performance: z.union([id, event]),
-  /** Its start before it was postponed, unless the row gives the new one. */
+  /** The original start of a postponed performance. Absent if the row gives the new start. */
   soldFor: instant.optional(),
   state: z.enum(['paid', 'unpaid', 'cancelled']),
   /** Set if the row reverses tickets, as a negative row does. The value is unique to the row and the same in every file. */
@@ -127,7 +130,7 @@ const sold = z.strictObject({
   at: instant.optional(),
   /** Never set by a file. Marks tickets that have since been exchanged for other places. */
   isExchanged: z.literal(true).optional(),
-  /** Otherwise, how many more tickets the row's party has in other places. */
+  /** If `isExchanged` is not set: how many additional tickets the row's party has for other places. */
   alsoExchanged: z.number().optional(),
   /** How many of a reservation's tickets were collected separately, as their own order. */
   splitOff: z.number().optional(),
@@ -137,26 +140,26 @@ const sold = z.strictObject({
   priceName: z.string().min(1).max(80).optional(),
   /** For a season ticket: the name of its package. */
   season: z.string().min(1).max(70).optional(),
-  /** The row has no price, so an existing ticket keeps its price and a new reservation uses the venue's. */
+  /** The row has no price, so an existing ticket keeps its price and a new reservation uses the venue's price. */
   isUnpriced: z.literal(true).optional(),
   /** The row has one total, split evenly across its tickets. */
   isSumShared: z.literal(true).optional(),
   tickets: z
     .array(
       z.strictObject({
-        /** Without an area, any available seat is used. Without a slot, any place in the area. */
+        /** Without an area, the ticket gets any available seat. Without a slot, it gets any place in the area. */
         areaId: id.optional(),
         slot: z.number().int().min(0).max(999_999).optional(),
-        /** Without a slot: the kind of place that the customer needs, if available. */
+        /** For a ticket without a slot: the kind of place that the customer needs. It is assigned if available. */
         needs: z.enum(['wheelchair', 'companion']).optional(),
-        /** Without a slot: the slots of the customer's preferred row, used if one is available. */
+        /** For a ticket without a slot: the slots in the customer's preferred row. One of them is used if available. */
         among: z.array(z.number()).max(1_000).optional(),
         code: z.string().min(1).max(400).optional(),
-        /** Its barcode is shared by its whole party. */
+        /** The whole party shares this ticket's barcode. */
         isCodeShared: z.boolean().optional(),
-        /** For the other tickets in such a party: the shared barcode. */
+        /** The shared barcode, set on the party's other tickets. */
         partyCode: z.string().min(1).max(400).optional(),
-        /** It was scanned in the old system, and a door here may still open for its performance. */
+        /** The ticket was scanned in the old system, and this venue may still admit people to its performance. */
         wasScanned: z.boolean().optional(),
         /** Overrides the row's price name. */
         priceName: z.string().min(1).max(80).optional(),

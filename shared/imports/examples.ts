@@ -21,7 +21,7 @@ FROM sales
 GROUP BY ALL
 ORDER BY revenue DESC, type`,
   },
-  /** Queries are read-only, so this covers only the read half of buying. */
+  /** Queries are read-only, so this covers only the lookup part of a purchase. */
   buy: {
     fields: ['event'],
     sql: `SELECT events.name AS event, starts_at, areas.name AS part,

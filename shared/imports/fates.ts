@@ -1,7 +1,7 @@
 interface OutcomeTraits {
   /** How an import counts the row. `marked` and `noted` rows cause a write, but do not count as imported. */
   counts: 'made' | 'changed' | 'marked' | 'noted' | 'unchanged' | 'refused'
-  /** The manager should review these rows. */
+  /** The manager should review rows with this outcome. */
   needsLook?: true
   /** The row's tickets already exist before anything is written. */
   isHere?: true

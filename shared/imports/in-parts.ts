@@ -29,7 +29,7 @@ export async function bringInParts(found: ImportEntries, { bring, goesOn, fileNa
   const eventIds = [...new Set(sold.flatMap(({ performance: own }) => (typeof own === 'string' ? own : [])))]
   const asked = { importId, fileName: fileName.slice(0, 200), isTrial, eventIds }
 
-  /** Sends the entries at these positions. @returns false if it was stopped */
+  /** Sends the entries at these positions. @returns false if the import was stopped */
   async function send(positions: readonly number[]): Promise<boolean> {
     const isAgain = fates.length > 0
     const those = { kind, entries: positions.map(n => entries[n]) } as ImportEntries

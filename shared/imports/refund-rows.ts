@@ -2,7 +2,10 @@ import { ticketsMinor } from '../orders/order'
 import { sharesOf } from '../seasons/shares'
 import type { ImportEntry } from './entries'
 
-/* How a negative row affects its sale's tickets. The reader applies these rules within a file, and the venue across files. */
+/*
+ * How a negative row affects a sale's tickets. The reader applies these rules within a file, and the venue applies them
+ * across files.
+ */
 
 type RefundableSale = ImportEntry<'tickets'>
 type PricedItem = { priceMinor: number }
@@ -31,7 +34,7 @@ export const namesTickets = ({ tickets }: RefundableSale): boolean =>
 export const refundsPrice = ({ tickets }: RefundableSale, gone: readonly PricedItem[]): boolean =>
   [0, ticketsMinor(gone)].includes(ticketsMinor(tickets))
 
-/** Whether a row with a different amount still means these tickets. Without a quantity, a small amount may be a discount. */
+/** Whether a row refers to these tickets even though its amount differs. Without a quantity, a small amount may be a discount. */
 export function refundsOtherSum(entry: RefundableSale, gone: readonly PricedItem[]): boolean {
   const share = ticketsMinor(entry.tickets) / ticketsMinor(gone)
   return !entry.isUncounted || (namesTickets(entry) && share > 0.5 && share < 1.5)

@@ -4,7 +4,7 @@ import { writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 
-/** The maximum packed and unpacked size of a file sent from the page in one message. The command accepts larger files. */
+/** The maximum packed and unpacked size of a file that the page sends in one message. The command line accepts larger files. */
 export const shopLimits = { packed: 900_000, bytes: 10_000_000 }
 
 /** The inconsistencies that a line of TickETCD data can have. */

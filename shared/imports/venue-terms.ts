@@ -7,7 +7,7 @@ const area = z.looseObject({
   areaId: id,
   name: z.string(),
   sectionId: id.optional(),
-  /** The names of its tickets at the counter. */
+  /** The names under which the area's tickets are sold at the counter. */
   ticketNames: z.array(z.string()).optional(),
   /** The agencies with an allocation in this area. */
   agencies: z.array(z.string()).optional(),
@@ -29,7 +29,7 @@ const layout = z.looseObject({
   layout: z.string(),
   plan: planVersionId,
   areas: z.array(area),
-  /** The seated zones, each with the names of the sections its seats are in. */
+  /** The seated zones, each with the names of the sections that contain its seats. */
   zones: z.array(z.looseObject({ name: z.string(), sections: z.array(z.string()) })).optional(),
 })
 export type VenueLayout = z.infer<typeof layout>

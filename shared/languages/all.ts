@@ -6,7 +6,7 @@ import * as en from './en'
 import { toEnglishFrom } from './typed'
 import { wordedIn } from './wording'
 
-/** Every language at once, for the core. A page loads only the languages that it shows. */
+/** All languages, for the core. A page loads only the languages that it shows. */
 export const catalogues: Record<Language, Catalogue> = { en, de }
 
 export const systemLanguage = knownLanguage(Intl.DateTimeFormat().resolvedOptions().locale) ?? 'en'

@@ -16,7 +16,7 @@ export const englishOf = (message: Message): string =>
 
 const plain = (value: unknown) => (isCoded(value) ? value.english : value)
 
-/** A refusal's data with its messages in English. */
+/** A refusal's data, with any messages translated into English. */
 export const allInEnglish = (data: object): object =>
   Object.fromEntries(Object.entries(data).map(([field, value]) => [field, plain(value)]))
 

@@ -18,7 +18,7 @@ export function formatOf({ locale, moneyLocale = locale, units: [minutes, hours,
   const count = (value: number) => numbers.format(value)
   const isOne = (value: number) => plurals.select(value) === 'one'
   const decimalMark = numbers.formatToParts(0.5).find(({ type }) => type === 'decimal')?.value ?? '.'
-  /** A figure and its unit stay on one line. */
+  /** Uses a non-breaking space, so that a figure and its unit stay on one line. */
   const measure = (value: number, unit = '', digits = 0) =>
     `${count(Number(value.toFixed(digits)))}\u00a0${unit}`
 
@@ -36,7 +36,7 @@ export function formatOf({ locale, moneyLocale = locale, units: [minutes, hours,
     decimal: (value: number, digits: number) => value.toFixed(digits).replace('.', decimalMark),
     /** `T01, T02 and T03` */
     listOf: (items: readonly string[]) => lists.format(items),
-    /** `€68.00`; `short` drops decimals that are zero. */
+    /** An amount such as `€68.00`. The `short` style omits the decimals if they are zero. */
     formatMoney: (minor: number, currency: string, style: 'full' | 'short' = 'full') =>
       formatMoney(minor, currency, style, moneyLocale),
     /** An amount for a field or a file: `7.50`. */
@@ -48,7 +48,7 @@ export function formatOf({ locale, moneyLocale = locale, units: [minutes, hours,
       if (ms < 120 * 60_000) return measure(ms / 60_000, minutes)
       return ms < 48 * 3_600_000 ? measure(ms / 3_600_000, hours) : measure(ms / 86_400_000, days)
     },
-    /** `212 MB`, in decimal units, as used for disk sizes. */
+    /** A size such as `212 MB`, in the decimal units used for disk sizes. */
     bytes(value: number): string {
       const step = value < 1 ? 0 : Math.min(byteUnits.length - 1, Math.floor(Math.log10(value) / 3))
       const figure = value / 1_000 ** step

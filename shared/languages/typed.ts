@@ -1,6 +1,6 @@
 import type { Catalogue } from '.'
 
-/** From 1 January 2023, a step of 1 day cycles through the weekdays and a step of 32 days through the months. */
+/** Starting on 1 January 2023, a 1-day step cycles through the weekdays, and a 32-day step cycles through the months. */
 const sampleDays = (n: number, step: number) =>
   Array.from({ length: n }, (_, at) => Date.UTC(2023, 0, 1 + at * step))
 

@@ -22,7 +22,7 @@ const mailRow = mailProgress.extend({
 })
 export type MailRow = z.infer<typeof mailRow>
 
-/** `count` includes messages beyond the list's limit. */
+/** `count` includes messages that did not fit in the list. */
 const mailList = z.looseObject({
   hasServer: z.boolean(),
   messages: z.array(mailRow),
@@ -44,8 +44,8 @@ const changesMessage = writes('cashier').input(mailName).output(nothing).errors(
 /** Email through the venue's own server. */
 export const mailContract = {
   /**
-   * Queues an order's tickets, receipt and invoice. Without `address`, uses the last address they were sent to, or else
-   * the buyer's. Nothing is queued while a message to the same address is pending.
+   * Queues an email with an order's tickets, receipt and invoice. `address` defaults to the last address they were sent
+   * to, or else the buyer's address. Nothing is queued while a message to the same address is pending.
    */
   send: writes('cashier')
     .input(z.strictObject({ operationId: id, orderId: id, address: mailAddress.optional() }))
@@ -66,9 +66,9 @@ export const mailContract = {
       }),
     )
     .errors(refusing('NOT_FOUND')),
-  /** Resends an uncertain message, or retries a failed one now. Has no effect on other messages. */
+  /** Resends a message whose delivery is uncertain, or retries a failed message now. Has no effect on other messages. */
   again: changesMessage,
-  /** Retries all pending messages now, and resends all undelivered ones that are unresolved. */
+  /** Retries all pending messages now, and resends all undelivered messages that are not marked as resolved. */
   allAgain: writes('manager')
     .input(z.strictObject({ withUncertain: z.boolean() }))
     .output(nothing)

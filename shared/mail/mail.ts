@@ -69,8 +69,8 @@ export const mailProgress = z.looseObject({
 })
 
 /**
- * A paragraph, a heading, a code in large letters, a link, or a table whose columns after the first hold figures. All of
- * it is plain text. A link's address comes from `publicLink`.
+ * One block of an email: a paragraph, heading, code in large letters, link or table. In a table, every column but the
+ * first holds figures. All content is plain text, and a link's address comes from `publicLink`.
  */
 export const letterBlock = z.union([
   z.string(),
@@ -81,7 +81,7 @@ export const letterBlock = z.union([
 ])
 export type EmailBlock = z.infer<typeof letterBlock>
 
-/** A server for sending (SMTP) or a mailbox (IMAP). `none` is for a server on the same computer or network. */
+/** An outgoing (SMTP) or mailbox (IMAP) server. `none` is for a server on the same computer or network. */
 export const mailHost = z.object({
   host: z
     .string()
@@ -112,7 +112,7 @@ export const publicAddress = z
   .overwrite(url => url.replace(/\/+$/, ''))
   .regex(/^https?:\/\/[^\s@?#]+$/)
 
-/** The saved password is never sent to a different server, or over a less secure connection than it was entered for. */
+/** The saved password is never sent to a different server, or over a connection that is less secure than the original one. */
 export function keepsPassword(before: MailServer | undefined, after: MailServer): boolean {
   const isSame = (a?: MailHost, b?: MailHost) =>
     a?.host === b?.host && a?.port === b?.port && a?.encryption === b?.encryption

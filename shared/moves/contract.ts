@@ -34,10 +34,10 @@ export type TicketOwner = z.infer<typeof owner>
 /** What a move would change. */
 const effects = z.looseObject({
   seats: z.looseObject({ stay: z.number(), vanish: z.number(), added: z.number() }),
-  /** Counts of sold and reserved tickets that are unchanged, keep their seat under a new label, or lose their seat. */
+  /** How many sold and reserved tickets are unchanged, how many keep their seat under a new label, and how many lose their seat. */
   tickets: z.looseObject({ stay: z.number(), relabelled: z.number(), displaced: z.number() }),
   blocks: z.looseObject({ lifted: z.number(), added: z.number() }),
-  /** Standing areas with their capacity before and after; 0 where there is no such area. */
+  /** Standing areas with their capacity before and after the move. The capacity is 0 if a plan lacks the area. */
   standing: z.array(z.looseObject({ name: z.string(), from: z.number(), to: z.number() })),
   /** The names of the zones and standing areas that no ticket type would cover. */
   unsold: z.array(z.string()),
@@ -49,7 +49,7 @@ export type MoveEffects = z.infer<typeof effects>
 const proposal = z.looseObject({ seats: z.array(namedPlace), isEqual: z.boolean(), isTogether: z.boolean() })
 export type MoveProposal = z.infer<typeof proposal>
 
-/** `chosen` is an index into `proposals`. A party for which no seats are left has none. */
+/** `chosen` is an index into `proposals`, and is absent if no seats are left for the party. */
 const party = z.looseObject({
   partyId: z.string(),
   owner,
@@ -71,7 +71,7 @@ export type MoveCandidate = z.infer<typeof candidate>
 const drawnSection = z.looseObject({ areaId: z.string(), sectionJson: z.string() })
 const drawing = z.looseObject({
   sections: z.array(drawnSection.extend({ taken: z.array(z.number()) })),
-  /** The old sections, each with only the seats being removed. */
+  /** The old sections, each reduced to the seats that are being removed. */
   vanishing: z.array(drawnSection),
   stages: z.array(stage),
   fixtures: z.array(fixture),
@@ -79,7 +79,7 @@ const drawing = z.looseObject({
 })
 export type MoveDrawing = z.infer<typeof drawing>
 
-/** The customers on one order who were moved. `isOwed` means that their valid ticket still shows `from`. */
+/** The moved customers from one order. `isOwed` means that their valid ticket still shows `from`. */
 const movedGuests = z.looseObject({
   owner,
   /** The id of the step that prints their new tickets. It is the same at every till. */
@@ -99,7 +99,7 @@ const notFound = refusing('NOT_FOUND')
 
 /** Moving performances to another version of a plan, or to another layout. */
 export const movesContract = {
-  /** The upcoming performances that could move to a plan, and those already on it whose customers still need new tickets. */
+  /** The upcoming performances that could move to a plan, and those that have moved but whose customers still need new tickets. */
   candidates: reads('manager')
     .input(toPlan)
     .output(

@@ -29,12 +29,12 @@ export function withSeatsMoved(order: Order, operationId: string, changes: reado
     const line = lines[at]
     if (!line) throw new Error(`order ${order.number} has no ticket for ${from.areaId} ${from.slot}`)
     const moved = { ...line, ...to }
-    // If the order returned this place earlier, the later of its two lines is the valid one.
+    // If this place was returned earlier, the order has two lines for it, and the later line must be the valid one.
     if (lines.slice(at + 1).some(other => isSamePlace(other, moved))) {
       lines.splice(at, 1)
       lines.push(moved)
     } else lines[at] = moved
-    // Reports identify the tickets added by an exchange by their places.
+    // Reports use places to identify the tickets that an exchange added.
     const brought = exchanges?.findLast(exchange => exchange.to.some(place => isSamePlace(place, from)))?.to
     brought?.splice(
       brought.findIndex(place => isSamePlace(place, from)),
@@ -83,7 +83,7 @@ export function seatOnPaper(order: Pick<Order, 'moves'>, line: TicketLine): Name
   const moves = movesOf(order, line).filter(({ issue }) => issue === (line.issue ?? 1))
   const from = moves[0]?.from
   const isSame = (a: NamedPlace, b: NamedPlace) => isSameSeat(a, b) && saySame(a, b)
-  // Moves do not record the view, so a move that changed nothing else must have changed the view.
+  // A move does not record the seat's view, so if it changed nothing else, it must have changed the view.
   const hasLostView = line.seatKind === 'restricted-view' && moves.some(move => isSame(move.from, move.to))
   return from && isSame(from, namedPlaceOf(line)) && !hasLostView ? undefined : from
 }
@@ -107,7 +107,7 @@ export function scannedPaper(
     )?.from
     if (!earlier && !isSameSeat(line, place)) return []
     const isValid = (line.issue ?? 1) === issue
-    // One customer on an order may have been moved to a seat that is still printed on another's ticket.
+    // A customer may have been moved to a seat that is still printed on another ticket in the same order.
     const likelihood = 2 * Number(isValid) + Number(isSameSeat(onPaper ?? line, place))
     return [{ line, isValid, likelihood, was: isValid && !onPaper ? undefined : earlier }]
   })

@@ -16,7 +16,7 @@ export interface Proposal {
 
 export interface NearestSeatSearch {
   party: SeatedParty
-  /** The auditorium's stretches, nearest to the party first. */
+  /** The stretches of seats in the auditorium, starting with the one nearest to the party. */
   stretches: readonly SeatStretch[]
   isFree(seat: EventSeat): boolean
   equalOnly: boolean
@@ -27,7 +27,7 @@ const leavingCost = 2
 
 const isSame = (a: Slot, b: Slot) => a.slot === b.slot && a.areaId === b.areaId
 
-/** A restricted view may be upgraded to a clear one, and anyone may accompany a wheelchair user in their party. */
+/** A restricted view can be upgraded to a clear view, and anyone in a wheelchair user's party can take a companion seat. */
 function isEqual({ seat: old }: EventSeat, { seat }: EventSeat): boolean {
   const isBetter = old.kind === 'restricted-view' && seat.kind === 'seat'
   return seat.zone === old.zone && (seat.kind === old.kind || seat.kind === 'companion' || isBetter)
@@ -52,7 +52,7 @@ export function proposalOf(party: SeatedParty, seats: readonly EventSeat[]): Pro
   }
 }
 
-/** The nearest seats side by side, which may include seats that the party already has. */
+/** The nearest run of adjacent seats. It can include seats that the party already has. */
 export function nearestRow({ party, stretches, isFree, equalOnly }: NearestSeatSearch): Proposal | undefined {
   const size = party.seats.length
   const from = middleOf(party.seats)

@@ -3,18 +3,18 @@ import { type EventSeat, isWheelchair, slotKey } from './seating'
 
 /** Customers on one order who sit together, at least one of whom loses their seat. */
 export interface SeatedParty {
-  /** Changes when the party's seats do. */
+  /** This id changes whenever the party's seats change. */
   partyId: string
   orderId: string
-  /** Their seats on the old plan. */
+  /** The party's seats on the old plan. */
   seats: readonly EventSeat[]
-  /** The seats that they could keep, as defined on the new plan. */
+  /** The seats that the party could keep, as defined on the new plan. */
   staying: readonly EventSeat[]
-  /** Seats that the order used to have. They are never assigned to it again, so that its history stays unambiguous. */
+  /** The order's former seats. They are never reassigned to the order, so that its history stays unambiguous. */
   had: ReadonlySet<string>
 }
 
-/** Seats up to this far apart, in pitches, are beside, behind or diagonally behind each other. */
+/** Seats within this many pitches count as neighbours, whether side by side, front to back or diagonally. */
 const togetherWithin = 1.9
 
 function sitTogether(a: EventSeat, b: EventSeat): boolean {
@@ -58,7 +58,7 @@ export function partiesOf(
   })
 }
 
-/** Sorts the hardest to seat first: wheelchair users, then parties that keep some of their seats, then large parties. */
+/** Puts the parties that are hardest to seat first: wheelchair users, then parties that keep some seats, then large parties. */
 export function inSeatingOrder(parties: readonly SeatedParty[]): SeatedParty[] {
   const urgency = ({ seats, staying }: SeatedParty) =>
     2 * Number(seats.some(isWheelchair)) + Math.sign(staying.length)

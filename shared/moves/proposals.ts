@@ -12,7 +12,7 @@ export interface MoveDestination {
   isFree(seat: EventSeat): boolean
 }
 
-/** The seats that a manager has chosen, by `partyId`. */
+/** The seats that a manager has chosen, keyed by `partyId`. */
 export type ChosenSlots = ReadonlyMap<string, readonly Slot[]>
 
 /** A party's proposals, best first. `chosen` is absent if no seats are left for the party. */
@@ -22,7 +22,7 @@ export interface Proposals {
   chosen: Proposal | undefined
 }
 
-/** Equivalent seats together rank best, followed by equivalent seats apart, other seats together, and other seats apart. */
+/** Ranks proposals, best first: equivalent seats together, equivalent seats apart, other seats together, other seats apart. */
 const rankOf = ({ isEqual, isTogether }: Proposal) => (isEqual ? 0 : 2) + (isTogether ? 0 : 1)
 const byMerit = (a: Proposal, b: Proposal) => rankOf(a) - rankOf(b) || a.cost - b.cost
 
@@ -40,7 +40,7 @@ export function proposalsFor(
   const seatAll = (nobodyLeaves: boolean) => {
     const usher = createUsher(room, stretches, nobodyLeaves)
     for (const party of parties) usher.confirm(party, choices.get(party.partyId))
-    // A party that must sit apart or change zone must not take seats that would be a perfect fit for another party.
+    // A party that has to split up or change zone anyway must not take seats that would suit another party perfectly.
     for (const worstRank of [0, 1, 3])
       for (const party of inSeatingOrder(parties)) usher.seat(party, worstRank)
     return usher
@@ -88,7 +88,7 @@ function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], n
   function best(search: NearestSeatSearch): Proposal | undefined {
     const { party, equalOnly } = search
     const row = nobodyLeaves && party.staying.length > 0 ? undefined : nearestRow(search)
-    // A single row is the best result unless the party used to sit in several rows.
+    // A single row is the best result, unless the party previously sat in several rows.
     if (row && equalOnly && stretchesOf(party.seats) === 1) return row
     return [row, nearestSeats(search)].filter(one => one !== undefined).sort(byMerit)[0]
   }
@@ -126,7 +126,8 @@ function createUsher(room: MoveDestination, stretches: readonly SeatStretch[], n
       const isFree = (seat: EventSeat) => !offered.has(seat) && isFreeForIt(seat)
       const search = { party, stretches: nearestFirst(party), isFree }
       while (proposals.length < proposalsAtMost) {
-        // Once equivalent seats apart are on offer, other seats together are the more useful alternative.
+        // If one proposal already offers equivalent but separate seats, adjacent seats of any kind are a more useful
+        // alternative.
         const isApartOffered = proposals.some(one => rankOf(one) === 1)
         const equal = best({ ...search, equalOnly: true })
         const other = equal?.isTogether ? undefined : best({ ...search, equalOnly: false })

@@ -2,7 +2,7 @@ import { seatLabel } from '../halls/place-label'
 import { distance } from '../halls/seating-blocks'
 import type { Seat, Section } from '../halls/venue'
 
-/** A place of one performance. */
+/** A place in one performance. */
 export interface Slot {
   areaId: string
   slot: number
@@ -48,7 +48,7 @@ export function seatingOf(areas: readonly SeatedArea[]): EventSeating {
   }
 }
 
-/** A run of performances shares its sections, so each is indexed once. */
+/** The performances in a run share their sections, so each section is indexed only once. */
 const indexed = new WeakMap<Section, { areaId: string; name: string; seats: Map<number, EventSeat> }>()
 
 function seatsBySlot({ areaId, name, section }: SeatedArea): Map<number, EventSeat> {

@@ -12,7 +12,7 @@ import { circularWords, readership } from './circular'
 export const notification = z.looseObject({
   notificationId: z.string(),
   at: instant,
-  /** The `is` value of its news, such as `soon`. Absent if it was stored by an earlier release. */
+  /** The `is` value of the notification's `news`, such as `soon`. Absent in notifications stored by an earlier release. */
   kind: z.string().optional(),
   /** A short title. Only present if the list was requested in a specific language. */
   title: z.string().optional(),
@@ -27,7 +27,7 @@ export type Notification = z.infer<typeof notification>
 export const inbox = z.looseObject({ notifications: z.array(notification) })
 export type Inbox = z.infer<typeof inbox>
 
-/** A number of places left. */
+/** A threshold for the number of places left. */
 export const placesLimit = z.number().int().min(0).max(1_000_000)
 
 /** A subscription to news about an event. With a `limit`, the person is also alerted when that many places or fewer are left. */

@@ -11,18 +11,18 @@ const order = { ...event, orderId: id, number: z.string() }
 const forGuests = { ...event, orderIds: z.array(id).optional() }
 const till = { terminalId: id }
 
-/** The subject of a notification. Each language has a sentence for it. It never contains a person's name. */
+/** What a notification is about. Each language has a sentence for every kind. The data never contains a person's name. */
 export const news = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('few-left'), ...event, left: places, limit: places.optional() }),
   z.looseObject({ is: z.literal('places-back'), ...event }),
   z.looseObject({ is: z.literal('soon'), ...forGuests }),
-  /** With `ticketName`, only the sale of that ticket ends. */
+  /** If `ticketName` is set, sales end only for that ticket. */
   z.looseObject({ is: z.literal('sale-ends'), ...event, until: instant, ticketName: z.string().optional() }),
   z.looseObject({ is: z.literal('rescheduled'), ...forGuests, from: instant }),
   z.looseObject({ is: z.literal('reseated'), ...forGuests }),
   z.looseObject({ is: z.literal('cancelled'), ...forGuests }),
   z.looseObject({ is: z.literal('circular'), ...forGuests, circularId: id }),
-  /** With `isDue`, the refund has not been paid out yet. */
+  /** If `isDue` is set, the refund has not been paid out yet. */
   z.looseObject({
     is: z.literal('refunded'),
     orderId: id,

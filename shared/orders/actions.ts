@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { number, text } from '../base/action-fields'
 import { paymentMethod } from './order'
 
-/** The engine adds these to every record about an order. The record that creates the order has no `operationId`. */
+/** The engine adds these fields to every record about an order. The record that creates the order has no `operationId`. */
 const onOrder = z.object({ number: text, operationId: text, approvedBy: text, alone: text }).partial()
 const money = onOrder.extend({ amountMinor: number, currency: text })
 /** Who reported the outcome of a card payment. */

@@ -19,8 +19,8 @@ const payments = z.array(tender).max(10)
 const reason = z.string().trim().min(1).max(300).optional()
 
 /**
- * A step on an order. The page generates `operationId` when the step begins; resending it retries the same step.
- * `approval` is a supervisor's approval `about` the order, if the cashier needs one (see shared/users/approvals.ts).
+ * A step on an order. The page generates `operationId` when the step begins, and resends it to retry the same step. If
+ * the cashier needs a supervisor's approval, `approval` must be `about` the order (see shared/users/approvals.ts).
  */
 const step = z.strictObject({ orderId: id, operationId: id, approval: approval.optional() })
 
@@ -56,8 +56,8 @@ export const ordersContract = {
   /** Voids a sale as if it had never been made. Each payment is refunded to its original method. */
   void: changes('void').input(step.extend({ reason })).errors(refusing('GIFT_TOO_LOW', 'GIFT_SPENT')),
   /**
-   * Refunds an order in full or in part. `amountMinor` is the amount for the tickets. `goods` are indexes into the
-   * order's goods, whose prices are refunded on top. Without `to`, each part is refunded to its original payment method.
+   * Refunds an order in full or in part. `amountMinor` is the amount for the tickets. `goods` lists indexes into the
+   * order's goods, which are refunded in addition. Without `to`, each part is refunded to its original payment method.
    */
   refund: changes('refund')
     .input(
@@ -91,10 +91,10 @@ export const ordersContract = {
       ),
     ),
   /**
-   * Records a card payment for an exchange's extra cost before the request goes to the device, so that it survives a
-   * crash. The exchange settles the payment. Otherwise `settlePayment` does, and any amount charged becomes a refund due.
-   * `withCash` means the rest will be paid in cash, so the call is refused before the card is charged if no shift is
-   * open.
+   * Records a card payment for an exchange's extra cost before the request goes to the device, so that the payment
+   * survives a crash. Normally the exchange settles the payment. If it does not, `settlePayment` must be called, and any
+   * amount charged becomes a refund due. `withCash` means that the rest will be paid in cash. If no shift is open, the
+   * call is then refused before the card is charged.
    */
   askCard: changes('card-asked').input(
     step.extend({ amountMinor: amountMinor.min(1), withCash: z.boolean().optional() }),
@@ -103,18 +103,18 @@ export const ordersContract = {
   swap: changes('swap')
     .input(step.extend({ place, with: z.strictObject({ orderId: id, place }) }))
     .errors(refusing('NOT_ITS_TICKETS', 'LIMIT_EXCEEDED')),
-  /** Changes a payment to the method that was actually used. Any refund due for it changes method too. */
+  /** Changes a payment to the method that was actually used. Any refund due for that payment switches to the same method. */
   correctPayment: changes('payment-corrected')
     .input(step.extend({ paymentId: id, method: z.enum(['cash', 'card']) }))
     .errors(refusing('TOO_LATE')),
-  /** Corrects the cash tendered. This affects only the change, not the amount paid. */
+  /** Corrects the cash tendered. This affects only the change given, not the amount paid. */
   correctTendered: changes('tendered-corrected')
     .input(step.extend({ paymentId: id, tenderedMinor: amountMinor, reason }))
     .errors(refusing('TOO_LATE', 'PAYMENT_WRONG')),
 
   /**
-   * Pays the balance of a reserved or invoiced order and hands it out. With a card payment, the order waits for the
-   * device, as after `selling.beginPayment`. `goods` is merchandise that the customer buys at the same time.
+   * Pays the balance of a reserved or invoiced order and hands out its tickets. With a card payment, the order waits for
+   * the device, as it does after `selling.beginPayment`. `goods` is merchandise that the customer buys at the same time.
    */
   collect: changes('sale')
     .input(
@@ -143,7 +143,7 @@ export const ordersContract = {
     .errors(refusing('DEPOSIT_TOO_HIGH', 'PAYMENT_WRONG', 'GIFT_TOO_LOW')),
   /**
    * Changes a reservation's tickets: removes those in `without`, adds those in the basket, and changes the price type of
-   * those in `retype.places`. Any deposit above the new total becomes a refund due.
+   * those in `retype.places`. If the deposit exceeds the new total, the excess becomes a refund due.
    */
   changeReservation: changes('reservation-changed')
     .input(
@@ -205,9 +205,10 @@ export const ordersContract = {
    * Records the outcome of the order's pending card payment:
    * - `charged`: the next card payment starts, or the order is sold;
    * - `not-charged`: the order is released, and payments on other cards become refunds due;
-   * - `refund-due`: the same, but this card was charged too. An order that was previously reserved becomes reserved
-   * again. If the device did not respond, a supervisor (a manager) checks, then records the outcome and the evidence for
-   * it.
+   * - `refund-due`: like `not-charged`, but this card was charged too.
+   *
+   * An order that was previously reserved becomes reserved again instead of being released. If the device did not
+   * respond, a supervisor (a manager) checks what happened and records the outcome with the evidence.
    */
   settlePayment: changes('card-charged')
     .input(
@@ -218,9 +219,9 @@ export const ordersContract = {
     )
     .errors(refusing('GIFT_TOO_LOW')),
   /**
-   * Replaces a declined card payment with other payments. The order keeps its places throughout. If one of them is by
-   * card, that payment starts next. Change owed on cash that was taken alongside the card is added to the `tenderedMinor`
-   * of the last cash payment.
+   * Replaces a declined card payment with other payments. The order keeps its places throughout. If one of the new
+   * payments is by card, it starts next. If change is owed on cash taken alongside the card, it is added to the
+   * `tenderedMinor` of the last cash payment.
    */
   payInstead: changes('card-replaced')
     .input(step.extend({ paymentId: id, payments: z.array(tender).min(1).max(10) }))
@@ -235,7 +236,7 @@ export const ordersContract = {
     )
     .errors(refusing('GIFT_TOO_LOW', 'REFUND_TOO_HIGH')),
 
-  /** Determines for certain whether a step was carried out after its response was lost. */
+  /** Determines for certain whether a step whose response was lost was carried out. */
   settleStep: writes('cashier')
     .input(step)
     .output(

@@ -24,16 +24,16 @@ export interface DepositFlow {
   kind: 'taken' | 'used' | 'returned' | 'paid-back'
   /** The change in the deposits that the venue holds. */
   heldMinor: number
-  /** As for tickets, a negative amount is a refund that became due, and a positive amount is its payment. */
+  /** A negative amount is a refund that became due, and a positive amount is its payout, as in ticket flows. */
   dueMinor: number
   /** The payment method, or absent if no money changed hands. The amount moved is `heldMinor - dueMinor`. */
   method?: PaymentMethod
   at: string
-  /** The step that caused the flow. As for tickets, undefined for the sale itself. */
+  /** The step that caused the flow. Undefined for the sale itself, as in ticket flows. */
   operationId?: string | undefined
 }
 
-/** All flows of an order's deposits. Their `heldMinor` add up to 0 once it is sold or released. */
+/** All flows of an order's deposits. Their `heldMinor` values add up to 0 once the order is sold or released. */
 export function depositFlowsOf(order: Order): DepositFlow[] {
   const taken = order.payments
     .filter(({ isDeposit, status }) => isDeposit && status === 'captured')

@@ -33,8 +33,8 @@ export const withoutGaps = (code: string): string =>
   /^\d{1,5}(( \d{2,6})+( \d)?|(-\d{3,6}){2,}(-\d\d?)?)$/.test(code) ? code.replace(/[ -]/g, '') : code
 
 /**
- * The barcodes that scanned text could represent, most likely first. alf.io prints a signature after the exported id, and
- * a scanner may send UPC as EAN, with a leading 0.
+ * The barcodes that scanned text could represent, most likely first. There can be several, because alf.io prints a
+ * signature after the exported id, and a scanner may send a UPC as an EAN with a leading 0.
  */
 export const oldCodesIn = (scanned: string): string[] => [
   ...new Set([scanned.trim(), withoutGaps(scanned.trim())]),
@@ -43,7 +43,7 @@ export const oldCodesIn = (scanned: string): string[] => [
   ...(/^[0-9a-f-]{36}(?=\/)/i.exec(scanned.trim()) ?? []),
 ]
 
-/** Whether a ticket has no barcode of its own and shares that of `first`. */
+/** Whether a ticket has no barcode of its own and shares the barcode of `first`. */
 export const isOfParty = (ticket: OldTicket, first: OldTicket): boolean =>
   !ticket.code &&
   ticket.eventId === first.eventId &&
@@ -51,10 +51,10 @@ export const isOfParty = (ticket: OldTicket, first: OldTicket): boolean =>
   ticket.partyCode === first.code
 
 /**
- * The printed tickets of an imported order. Each represents the first issue, or no valid issue if its barcode was
- * replaced.
- * @param kept the order's tickets. A party's shared barcode passes to another of them once its own ticket is returned or
- * reprinted
+ * The printed tickets of an imported order. Each counts as the first issue, unless its barcode was replaced, which makes
+ * it invalid.
+ * @param kept the order's tickets. If the ticket with a party's shared barcode is returned or reprinted, the barcode
+ * passes to another of these tickets
  */
 export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: readonly TicketLine[] = []) {
   const { tickets = [] } = elsewhere ?? {}
@@ -99,6 +99,6 @@ export const dueWay = ({
   cameBefore?: boolean | undefined
 }): PaymentMethod | undefined => (cameBefore ? undefined : method)
 
-/** Whether any of these refunds due would use a different method from the original payment. */
+/** Whether any of these refunds due would be paid by a method other than the original payment method. */
 export const isOtherWay = (due: readonly Refund[], way: PaymentMethod | undefined): boolean =>
   way !== undefined && due.some(refund => (dueWay(refund) ?? way) !== way)

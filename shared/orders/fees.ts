@@ -10,7 +10,10 @@ export function feeOn({ priceMinor, charges }: FeeTicketLine, fees: Fees): numbe
   return fees.reduce((sum, { perTicketMinor = 0 }) => sum + perTicketMinor, 0)
 }
 
-/** The fees for an order's current lines. The venue's fee is kept even at zero, so that it applies after a later exchange. */
+/**
+ * The fees for an order's current lines. The venue's fee is kept even if its total is zero, so that it applies after a
+ * later exchange.
+ */
 export function feesOf({ lines, fees }: { lines: readonly FeeTicketLine[]; fees: Fees }): Fees {
   const paying = lines.filter(({ priceMinor }) => priceMinor > 0)
   const count = paying.filter(({ charges }) => !charges).length

@@ -25,13 +25,13 @@ export type BuyerName = z.infer<typeof buyerName>
 /** Which part of an order matched the search. */
 const matched = z.enum(['code', 'number', 'receipt', 'invoice', 'seat', 'buyer', 'recent'])
 
-/** An order's tickets for one event. `places` lists the first few, and `tickets` counts all that the order still has. */
+/** An order's tickets for one event. `places` lists the first few, and `tickets` is the number that the order still has. */
 const eventInShort = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
   eventStart: z.string(),
   areaName: z.string(),
-  /** Set if its places are in several areas. */
+  /** Set if the tickets are in several areas. */
   otherAreas: z.array(z.string()).optional(),
   places: z.array(z.string()),
   tickets: z.number(),
@@ -50,7 +50,7 @@ export const orderRow = z.looseObject({
   terminalId: z.string(),
   sellerName: z.string(),
   buyer: buyerName.optional(),
-  /** The name on the order, if that is not a registered customer's. */
+  /** The name on the order, if it does not belong to a registered customer. */
   customerName: z.string().optional(),
   customerPhone: z.string().optional(),
   /** The order's customer has been erased. */
@@ -102,11 +102,11 @@ export const findOrders = z.strictObject({
 })
 export type FindOrders = z.infer<typeof findOrders>
 
-/** At most twenty orders; `next` fetches the following ones. `notSold`: matching seats that belong to no order. */
+/** At most twenty orders. Use `next` to fetch more. `notSold` lists matching seats that belong to no order. */
 export const foundOrders = z.looseObject({
   rows: z.array(orderRow),
   notSold: z.array(seatNotSold),
-  /** Matching orders that were lost in a restore and are awaiting a decision or were abandoned. */
+  /** Matching orders that were lost in a restore and are either abandoned or awaiting a decision. */
   missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
   /** There were too many matching people or purchases, so some were left out. */
   isIncomplete: z.boolean().optional(),
@@ -144,8 +144,8 @@ export const orderView = z.looseObject({
     )
     .optional(),
   /**
-   * The tickets for a postponed date that the customer may return, as indexes into the order's lines. A double sale has
-   * 0, and a reservation has none.
+   * The tickets for a postponed date that the customer is entitled to return, as indexes into the order's lines. For a
+   * double sale the only index is 0, and for a reservation the list is empty.
    */
   postponed: z.array(performance.extend({ lines: z.array(z.number()) })).optional(),
   /** The order's performances that have already ended. */

@@ -17,9 +17,9 @@ export const invoiceBuyer = z.looseObject({
 export type InvoiceBuyer = z.infer<typeof invoiceBuyer>
 
 /**
- * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`. Its places can only be
- * released manually, however overdue it is. The number comes from the issuing terminal (`T03-I000012`) and stays with the
- * order permanently.
+ * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`. The places are never
+ * released automatically, however overdue the invoice is. The number comes from the issuing terminal (`T03-I000012`) and
+ * stays with the order permanently.
  */
 export const invoice = z.looseObject({
   number: z.string().max(40),
@@ -30,7 +30,7 @@ export const invoice = z.looseObject({
 })
 export type Invoice = z.infer<typeof invoice>
 
-/** The placeholder for a missing postcode: earlier releases cannot read an empty one. */
+/** The placeholder for a missing postcode, because earlier releases cannot read an empty postcode. */
 export const noPostalCode = '-'
 
 /** Countries that have no postcodes, or deliver without them. */

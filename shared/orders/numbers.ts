@@ -11,7 +11,7 @@ export function numberText(terminalId: string, kind: NumberKind, n: number): str
   return numberPrefix(terminalId, kind) + String(n).padStart(6, '0')
 }
 
-/** Whether the text matches this number, in full or without its till or leading zeros. A seat such as `F 12` does not. */
+/** Whether the text matches this number. The till and leading zeros are optional, but a seat such as `F 12` never matches. */
 export function isTypedNumber(typed: string, number: string): boolean {
   const [, till = '', digits = ''] = /^(?:([a-z]\d+)[ -]+)?(\d+)$/i.exec(typed.trim()) ?? []
   const [ownTill, own] = number.split('-')

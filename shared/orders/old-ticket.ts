@@ -7,7 +7,7 @@ import { place } from './place'
 /** A ticket as listed by another system or seller. `code` is its printed barcode. */
 const oldTicket = place.extend({
   code: z.string().max(400).optional(),
-  /** This is the party's only barcode, so it passes to another ticket if this one is cancelled. */
+  /** This is the party's only barcode, so it passes to another ticket if this ticket is cancelled. */
   isCodeShared: z.boolean().optional(),
   /** The shared barcode, set on the party's other tickets. */
   partyCode: z.string().optional(),
@@ -22,14 +22,14 @@ const oldTicket = place.extend({
   /** The package, if the ticket is part of a season ticket. */
   season: z.looseObject({ packageId: id, name: z.string() }).optional(),
   isCancelled: z.boolean().optional(),
-  /** Set if the ticket was valid until a later file cancelled it. `reversal` identifies the negative row responsible. */
+  /** Set if the ticket was valid until a later file cancelled it. `reversal` identifies the negative row that did so. */
   cancelled: z
     .looseObject({
       at: instant,
       wasPaid: z.boolean(),
       placeLabel: z.string().optional(),
       reversal: z.string().optional(),
-      /** The ticket was cancelled because it was missing from the file, rather than by a row. */
+      /** The ticket was cancelled because it was missing from the file, not because a row cancelled it. */
       wasLeftOut: z.boolean().optional(),
     })
     .optional(),
@@ -58,7 +58,7 @@ const fileChange = z.looseObject({
 })
 export type FileChange = z.infer<typeof fileChange>
 
-/** Where an imported order was sold. Steps at the counter change the order's lines but never these tickets. */
+/** Where an imported order was sold. Steps at the counter change the order's lines, but never the `tickets` listed here. */
 export const elsewhere = z.looseObject({
   /** Absent for the venue's earlier system. */
   agency: z.string().optional(),

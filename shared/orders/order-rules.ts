@@ -4,14 +4,14 @@ import { stateOf } from './order-states'
 
 type OrderPlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
 
-/** Whether both are the same place of the same event. */
+/** Whether `a` and `b` are the same place at the same event. */
 export function isSamePlace(a: OrderPlaceId, b: OrderPlaceId): boolean {
   return a.slot === b.slot && a.areaId === b.areaId && a.eventId === b.eventId
 }
 
 /**
- * The tickets that no refund has returned; none for a released or voided order. A place that was returned and then
- * bought again in an exchange has two lines, and the later one is kept.
+ * The tickets that have not been refunded. A released or voided order has none. If a place was returned and then bought
+ * again in an exchange, it has two lines, and the later one is kept.
  */
 export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): TicketLine[] {
   if (stateOf(order).keepsPlacesAs === 'none') return []
@@ -23,7 +23,7 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
   return kept
 }
 
-/** The order's pending card payment. Cards are charged one at a time, in payment order, so no later one has started yet. */
+/** The order's pending card payment. Cards are charged one at a time and in order, so later cards have not been started. */
 export function openCard({ payments }: { payments: readonly Payment[] }): Payment | undefined {
   return payments.find(({ method, status }) => method === 'card' && status === 'pending')
 }
@@ -33,7 +33,7 @@ export function isCollected({ reservedUntil, invoice }: Pick<Order, 'reservedUnt
   return reservedUntil !== undefined || invoice !== undefined
 }
 
-/** Whether an order began as a reservation or an invoice: it was made without a payment. */
+/** Whether an order began as a reservation or an invoice, meaning that it was created without a payment. */
 export const beganUnpaid = ({ orderId, payments }: Pick<Order, 'orderId' | 'payments'>): boolean =>
   !payments.some(({ paymentId }) => paymentId.startsWith(`${orderId}.`))
 
@@ -97,9 +97,9 @@ export function spreadMinor(sumMinor: number, weights: readonly number[]): numbe
 }
 
 /**
- * The amount that each discount takes off each line, indexed by discount, then by line. Uses the lines' `offMinor`. That
- * field is missing from lines in a basket and lines sold or exchanged by an earlier release, in which case a discount is
- * split in proportion to the most it can take off each line.
+ * The amount that each discount takes off each line, indexed by discount, then by line. Uses each line's `offMinor`.
+ * Lines in a basket lack that field, as do lines sold or exchanged by an earlier release. In that case, a discount is
+ * split in proportion to the most that it can take off each line.
  */
 function sharesMinor({ lines, discounts }: PricedOrder): number[][] {
   const said = discounts.map((_, n) => lines.map(({ offMinor }) => offMinor?.[n] ?? 0))
@@ -111,7 +111,7 @@ function sharesMinor({ lines, discounts }: PricedOrder): number[][] {
       lines.map(({ eventId }, n) =>
         eventIds?.includes(eventId) === false ? 0 : Math.max(0, (left[n] ?? 0) - leastMinor),
       )
-    // After an exchange, the discount may exceed what the tickets cost above the set price.
+    // After an exchange, the discount may be more than is needed to bring the tickets down to the set price.
     const meant = above(
       above(setPriceMinor).reduce((sum, minor) => sum + minor, 0) >= amountMinor ? setPriceMinor : 0,
     )
@@ -133,7 +133,7 @@ export function withShares<Line extends PricedOrder['lines'][number]>(
   )
 }
 
-/** What each line cost after its share of the order's discounts, in the order of the lines; the sum is exact. */
+/** What each line cost after deducting its share of the order's discounts, in line order. The amounts add up exactly. */
 export function paidPricesMinor(priced: PricedOrder): number[] {
   const shares = sharesMinor(priced)
   return priced.lines.map(({ priceMinor }, n) =>
@@ -146,8 +146,8 @@ export const taxIn = (grossMinor: number, basisPoints: number): number =>
   Math.round((grossMinor * basisPoints) / (10_000 + basisPoints))
 
 /**
- * The taxes as stored on an order: rounded per ticket and per fee, with discounts split by price. Tills on release 0.4.0
- * calculate them this way during an exchange, and their audit accepts no other amount.
+ * The taxes as stored on an order. They are rounded per ticket and per fee, with discounts split by price. Tills on
+ * release 0.4.0 calculate them this way during an exchange, and their audit accepts no other amount.
  */
 export function taxesOf({
   lines,
@@ -175,7 +175,7 @@ type OrderBill<Line = TicketLine> = Pick<Order, 'discounts' | 'fees' | 'taxes' |
   lines: Line[]
 }
 
-/** Removes lines from an unpaid order. Their discount is removed too, rather than moved to the other lines. */
+/** Removes lines from an unpaid order. Their share of the discount is removed too, rather than moved to the other lines. */
 export function withoutLines(
   order: Order,
   gone: readonly TicketLine[],
@@ -187,8 +187,8 @@ export function withoutLines(
 }
 
 /**
- * Replaces some tickets of an order. The old tickets' discount moves to the new ones, up to their price, so that the
- * remaining tickets can never be refunded for more than was paid for them.
+ * Replaces some of an order's tickets. The old tickets' discount moves to the new tickets, up to their price. This
+ * ensures that the remaining tickets can never be refunded for more than was paid for them.
  */
 export function withLinesInstead<Line extends PricedOrder['lines'][number]>(
   order: Order,
@@ -240,7 +240,7 @@ function billOf<Line extends PricedOrder['lines'][number]>(
   }
 }
 
-/** The amount refunded for tickets and goods. Deposit and exchange refunds are excluded, as the order's total reflects them. */
+/** The amount refunded for tickets and goods. Excludes deposit and exchange refunds, which the order's total already reflects. */
 export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
   const isOfExchange = (refund: Order['refunds'][number]) =>
     exchanges.some(({ operationId }) => operationId === refund.operationId)
@@ -259,7 +259,10 @@ export function feesBorneMinor({ fees }: Pick<Order, 'fees'>, lines: readonly Ti
   return lines.reduce((sum, line) => sum + feeOn(line, fees), 0)
 }
 
-/** The amount paid for these lines. It takes lines, not places, because a place returned and bought again appears twice. */
+/**
+ * The amount paid for these lines. Takes lines rather than places, because a place appears twice if it was returned and
+ * bought again.
+ */
 export function refundableMinor(order: Order, lines: readonly TicketLine[]): number {
   const prices = paidPricesMinor(order)
   return order.lines.reduce((sum, line, n) => (lines.includes(line) ? sum + (prices[n] ?? 0) : sum), 0)
@@ -287,5 +290,8 @@ export function madeAt({
   )
 }
 
-/** A free order, or a reservation fully covered by its deposit, ends with a zero payment. Screens do not list these. */
+/**
+ * Whether an amount is non-zero. Screens omit the zero payment that completes a free order, or a reservation fully
+ * covered by its deposit.
+ */
 export const isSomething = ({ amountMinor }: { amountMinor: number }): boolean => amountMinor !== 0

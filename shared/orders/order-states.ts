@@ -3,9 +3,9 @@ import { z } from 'zod'
 interface OrderStateTraits {
   /** The state of the order's claims, or `none` if its places have been released. */
   keepsPlacesAs: 'reservation' | 'sale' | 'none'
-  /** The customer has yet to pay its total. */
+  /** The customer has yet to pay the order's total. */
   owes: boolean
-  /** Reports count its payments and refunds. */
+  /** Reports include the order's payments and refunds. */
   isRevenue: boolean
 }
 
@@ -25,7 +25,7 @@ export const orderState = z.enum(Object.keys(orderStates) as OrderStateName[])
 
 export const stateOf = ({ status }: { status: OrderStateName }): OrderStateTraits => orderStates[status]
 
-/** Whether an order's tickets are valid for admission, and so may be printed. */
+/** Whether an order's tickets are valid for admission, and can therefore be printed. */
 export const hasValidTickets = (order: { status: OrderStateName }): boolean =>
   stateOf(order).keepsPlacesAs === 'sale'
 

@@ -38,7 +38,7 @@ export const ticketLine = place.extend({
   isComp: z.boolean().optional(),
   /** Which printing of this ticket is valid at the door. Defaults to the first. */
   issue: z.number().int().min(2).max(255).optional(),
-  /** The id used at the doors. It is only stored after a swap, because the order then no longer records the original place. */
+  /** The id used at the doors. It is stored only after a swap, when the order no longer records the original place. */
   ticketId: z.string().optional(),
   /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
@@ -53,8 +53,8 @@ export const ticketLine = place.extend({
   /** The minimum number of tickets required for this price. */
   fromCount: z.number().int().min(2).optional(),
   /**
-   * Set if the price came from an imported file, so it may not be in any price list. Unless it is `asListed`, this is a
-   * hash of `priceName`, which reports use to keep the price type separate.
+   * Set if the price came from an imported file, and so might not be in any price list. The value is either `asListed` or
+   * a hash of `priceName`. Reports use the hash to keep the price type separate.
    */
   oldPrice: id.optional(),
   /** Set if the ticket is one date of a season ticket. `priceMinor` is its share of the package's price. */
@@ -62,31 +62,31 @@ export const ticketLine = place.extend({
     .looseObject({
       packageId: id,
       name: z.string().max(80),
-      /** The same on all tickets of one person. */
+      /** Shared by all of one person's tickets. */
       holderId: id,
       /** The package's price type, which may not exist for this date. */
       priceType: id,
       priceName: z.string(),
       /** The zone that the package's price was for. */
       zone: z.string().optional(),
-      /** The amount that exchanges have added to this date's share, or negative if they reduced it. */
+      /** The amount that exchanges have added to this date's share. Negative if they reduced it. */
       extraMinor: z.number().int().optional(),
       /** How many dates the package's price was for. */
       dates: z.number().int().min(2),
       /** The price of this ticket if bought separately. */
       singleMinor: amountMinor,
       /**
-       * The part of the package saving that could not be applied because this ticket, taken in an exchange, was too
-       * cheap. It carries over to the next exchange.
+       * The part of the package saving that could not be applied because this ticket, received in an exchange, was too
+       * cheap. The unused part carries over to the next exchange.
        */
       unusedMinor: amountMinor.optional(),
       /** Set if one card covers all the dates. The value is the card's valid issue number. */
       card: z.number().int().min(1).max(255).optional(),
-      /** The venue reserved this automatically for last season's subscriber. */
+      /** The venue reserved this ticket automatically for last season's subscriber. */
       isRenewal: z.boolean().optional(),
-      /** The `holderId` of the season ticket that it renews. */
+      /** The `holderId` of the season ticket being renewed. */
       renews: id.optional(),
-      /** The subscriber's usual seat, if they have a different one on this date. */
+      /** The subscriber's usual seat, if they sit elsewhere on this date. */
       insteadOf: z.looseObject({ areaName: z.string(), placeLabel: z.string() }).optional(),
     })
     .optional(),
@@ -121,9 +121,9 @@ export const goodsLine = z.looseObject({
 export type GoodsLine = z.infer<typeof goodsLine>
 
 /**
- * The payment methods. `donation` is only for a refund that the customer donates to the venue. `before` (taken by the
- * venue's previous system) and `agency` (taken by another seller, who may refund it) are only recorded by imports.
- * `other` is a method from a later release.
+ * The payment methods. `donation` is only for a refund that the customer donates to the venue. `before` means that the
+ * venue's previous system took the money, and `agency` that another seller took it and may refund it. Only imports record
+ * these two. `other` is a method from a later release.
  */
 export const paymentMethod = z.enum([
   'cash',
@@ -139,19 +139,19 @@ export const paymentMethod = z.enum([
 ])
 export type PaymentMethod = z.infer<typeof paymentMethod>
 
-/** The payment settles `amountMinor`. For cash, `tenderedMinor` was handed over, and the difference is the change. */
+/** A payment of `amountMinor`. For cash, `tenderedMinor` is the amount handed over, and the difference is the change. */
 export const payment = z.looseObject({
   paymentId: id,
   method: paymentMethod,
   /**
-   * `pending`: the device has not reported a final result. `refund-due`: charged for an order that was then released, and
-   * not yet refunded. `refunded`: such a charge has been refunded.
+   * `pending`: the device has not reported a final result. `refund-due`: the card was charged for an order that was then
+   * released, and the charge has not been refunded yet. `refunded`: such a charge has been refunded.
    */
   status: z.enum(['pending', 'captured', 'refunded', 'refund-due', 'declined']),
   amountMinor,
   /** Excludes rounding, so that every release calculates the same change. See `handedMinor`. */
   tenderedMinor: amountMinor.optional(),
-  /** For cash: what rounding to the smallest coin added to `amountMinor`; may be negative. */
+  /** For cash: the amount added to `amountMinor` by rounding to the smallest coin. Can be negative. */
   roundingMinor: z.number().int().optional(),
   reference: z.string().max(80).optional(),
   cardLastFour: z
@@ -159,7 +159,7 @@ export const payment = z.looseObject({
     .regex(/^\d{4}$/)
     .optional(),
   receipt: z.string().max(40).optional(),
-  /** For a card: the terminal whose device handles the payment, and whose cashier is responsible for it. */
+  /** For a card: the terminal whose device handles the payment. That terminal's cashier is responsible for it. */
   askedAt: id.optional(),
   /** The shift in which the money was taken. */
   shift: shiftMark.optional(),
@@ -183,16 +183,16 @@ export const payment = z.looseObject({
 export type Payment = z.infer<typeof payment>
 
 /**
- * A refund. `lines` lists the returned tickets. It is empty after an exchange for cheaper tickets, or if another refund
- * in the same step lists them. A `due` refund has not been paid out because the customer was not present, so it has no
- * receipt. A refund without a status was paid out immediately.
+ * A refund. `lines` lists the returned tickets, and is empty after an exchange for cheaper tickets or if another refund
+ * in the same step lists them. A `due` refund has not been paid out, because the customer was not present. It therefore
+ * has no receipt. A refund without a status was paid out immediately.
  */
 export const refund = z.looseObject({
   refundId: id,
   operationId: id,
   method: paymentMethod,
   amountMinor,
-  /** For cash: what rounding added to `amountMinor`; may be negative. */
+  /** For cash: the amount added to `amountMinor` by rounding. Can be negative. */
   roundingMinor: z.number().int().optional(),
   lines: z.array(place),
   /** The gift card that was credited, or the reference printed by the card device. */
@@ -200,7 +200,7 @@ export const refund = z.looseObject({
   status: z.enum(['due', 'paid']).optional(),
   /** The refund of a deposit, because the reservation was released or now costs less than the deposit. */
   isDeposit: z.boolean().optional(),
-  /** Refunds money taken by the previous system, so the original payment method is unknown. */
+  /** The previous system took the money being refunded, so the original payment method is unknown. */
   cameBefore: z.boolean().optional(),
   /** The customer cannot attend this event's new date. */
   postponedEventId: id.optional(),
@@ -208,7 +208,7 @@ export const refund = z.looseObject({
   newGiftMinor: amountMinor.optional(),
   /** The method by which the refund was originally due, if it was paid another way, such as onto a gift card. */
   dueBy: paymentMethod.optional(),
-  /** Set when a due refund is paid: the time at which it became due. */
+  /** When the refund became due. Set once it has been paid. */
   dueSince: instant.optional(),
   /** The shift in which the money was paid out. */
   shift: shiftMark.optional(),
@@ -221,8 +221,8 @@ export const refund = z.looseObject({
 export type Refund = z.infer<typeof refund>
 
 /**
- * Tickets that were replaced by others. `differenceMinor` is the extra cost of the new ones, negative if they are
- * cheaper; it appears among the payments or the refunds, under the same `operationId`.
+ * Tickets that were replaced by others. `differenceMinor` is the extra cost of the new tickets, and is negative if they
+ * are cheaper. The difference appears as a payment or refund with the same `operationId`.
  */
 export const exchange = z.looseObject({
   operationId: id,
@@ -255,7 +255,7 @@ export type MovedSeat = z.infer<typeof movedSeat>
 /** Tickets that got a new seat or seat label when their performance moved to another plan. */
 const move = z.looseObject({ operationId: id, eventId: id, seats: z.array(movedSeat) })
 
-/** Unpaid tickets that were removed from an order because their event was cancelled, with their discount. */
+/** Unpaid tickets and their discount, removed from an order because the event was cancelled. */
 const cancelledTickets = z.looseObject({
   operationId: id,
   eventId: id,
@@ -265,7 +265,7 @@ const cancelledTickets = z.looseObject({
   by: nameId,
 })
 
-/** A completed step on an order. `record` is the number of its terminal's audit record, which has the details. */
+/** A completed step on an order. `record` is the number of the audit record that has the details, at the step's terminal. */
 const orderStep = z.looseObject({
   operationId: id,
   action: z.string().max(60),
@@ -273,7 +273,7 @@ const orderStep = z.looseObject({
   by: nameId,
   terminalId: id,
   record: z.number().int().min(1),
-  /** The step was recovered after a restore, without that record. */
+  /** The step was recovered after a restore, but its audit record was lost. */
   isRecordLost: z.boolean().optional(),
   /** For a recovery: the receipts whose amounts could not be posted back to their shift. */
   unbooked: z.array(z.string()).optional(),
@@ -290,11 +290,11 @@ const adjustment = z.looseObject({
   eventIds: z.array(id).optional(),
   /** For a tax: its rate, in hundredths of a percent of the net price. */
   basisPoints: z.number().int().min(0).optional(),
-  /** For a discount: it lowers each ticket to this price. */
+  /** For a discount: the price to which it lowers each ticket. */
   setPriceMinor: amountMinor.optional(),
-  /** For a tax: it is calculated once, on the total. Read its amount with `taxesIn`. */
+  /** For a tax: whether it is calculated once, on the total. Use `taxesIn` to get the amount. */
   isOfTotal: z.boolean().optional(),
-  /** For a fee: the amount on each ticket that is not free. */
+  /** For a fee: the amount charged on each paid ticket. */
   perTicketMinor: amountMinor.optional(),
   /** For a fee: the total for the tickets that list this fee in their own `charges`. */
   isOwn: z.boolean().optional(),
@@ -310,7 +310,7 @@ export const order = z.looseObject({
   sellerName: z.string(),
   /** The API call that created the order. */
   callId: id.optional(),
-  /** That call identified the buyer only by an address, so the caller is not told which customer was matched. */
+  /** The API call identified the buyer only by an address, so the caller is not told which customer was matched. */
   isForGuest: z.boolean().optional(),
   /** The shift in which the order was made. Each step records its own shift. */
   shift: shiftMark.optional(),
@@ -321,16 +321,19 @@ export const order = z.looseObject({
   settledAt: instant.optional(),
   /** The terminal that took the money, if different from the one that created the order. */
   settledBy: id.optional(),
-  /** A reservation is guaranteed until then, and afterwards kept until a till needs its places. Invoiced orders never expire. */
+  /**
+   * A reservation is guaranteed until this time. After that, it is kept until a till needs its places. Invoiced orders
+   * never expire.
+   */
   reservedUntil: instant.optional(),
-  /** The collection name given to the cashier. This is not a registered customer. */
+  /** The name that the customer gave for collection. It does not refer to a registered customer. */
   customerName: z.string().max(80).optional(),
   customerPhone: z.string().max(40).optional(),
   /** The tickets were not printed at the time of sale, and will be collected later. */
   isForCollection: z.boolean().optional(),
   /** The number of the manual ticket that was written for this order while the system was down. */
   blank: z.number().int().optional(),
-  /** The event of that manual ticket, which may not have been assigned a place. */
+  /** The event that the manual ticket is for, since the ticket might not have been assigned a place. */
   blankOf: id.optional(),
   /** The manual ticket as sold, with its place, price and the start time shown on it. */
   blankTicket: ticketLine.optional(),
@@ -342,7 +345,7 @@ export const order = z.looseObject({
   splitFrom: z.string().max(40).optional(),
   /** The order has no tickets but is still listed under its buyer. Such orders are not listed before format version 5. */
   isListedWithoutEvent: z.boolean().optional(),
-  /** When the order's customer was erased. Only the invoice may still name them, for as long as the accounts require it. */
+  /** When the order's customer was erased. Their name remains only on the invoice, for as long as the accounts require it. */
   erasedAt: instant.optional(),
   invoice: invoice.optional(),
   currency,
@@ -358,11 +361,11 @@ export const order = z.looseObject({
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
   moves: z.array(move).optional(),
-  /** Orders started to replace the tickets that the step `lostIn` removed. Only the last one for each step can exist. */
+  /** The orders that were started to replace the tickets removed by step `lostIn`. For each step, only the last order can exist. */
   rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
-  /** The ids of the steps carried out on the order. Used to check whether a step succeeded after its response was lost. */
+  /** The ids of the steps carried out on the order. If a response is lost, they show whether the step succeeded. */
   operations: z.array(id).default([]),
-  /** The same steps in order, with user, time and terminal, so that showing the history needs no search. */
+  /** The same steps in order, each with its user, time and terminal, so that the history can be shown without a search. */
   steps: z.array(orderStep).optional(),
   /** For a purchase imported from TickETCD: its original date string, and its position in the buyer's list. */
   imported: z.looseObject({ date: z.string(), n: z.number() }).optional(),

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { none, placeRef } from '../base/refusal-data'
 import { orderState } from './order-states'
 
-/** Steps on an order after its sale. */
+/** Refusals for steps on an existing order. */
 export const orderRefusals = {
   /** The order's state does not allow this step, for example because it is void, or not sold or reserved. */
   ORDER_IS: { status: 409, data: z.looseObject({ number: z.string(), status: orderState }) },

@@ -3,7 +3,7 @@ import { dueCalledOff } from '../cancelling/called-off'
 import type { Order, Payment, Refund } from './order'
 import { dueFor } from './way-back'
 
-/** The name of the API key of the shop that took this payment. Gift card payments always belong to the venue. */
+/** The API key name of the shop that took this payment. Gift card payments always belong to the venue. */
 export function shopThatTook({ orderId, seller, steps = [] }: Order, payment: Payment): string | undefined {
   if (payment.method !== 'card' && payment.method !== 'transfer') return undefined
   const takenIn = payment.paymentId.replace(/\.\d+$/, '')
@@ -16,8 +16,8 @@ export const referenceOf = (order: Order, payment: Payment): string | undefined 
   [shopThatTook(order, payment), payment.reference].filter(Boolean).join(': ') || undefined
 
 /**
- * The refunds that shops owe for a cancelled performance. Excludes any refund that a cashier has started, because they
- * may be keying it into their card terminal.
+ * The refunds that shops owe for a cancelled performance. Excludes any refund that a cashier has started, because the
+ * cashier may be keying it into a card terminal.
  */
 export function dueFromShops(order: Order): { shop: string; refund: Refund; payment: Payment }[] {
   return dueCalledOff(order).flatMap(refund => {
@@ -35,7 +35,10 @@ export const shopThatPays = (order: Order, refund: Refund): string | undefined =
     ? keyNameOf(refund.by)
     : dueFromShops(order).find(due => due.refund === refund)?.shop
 
-/** The payment behind a shop's refund. A paid refund does not record it, so this only works if the shop took exactly one. */
+/**
+ * The payment that a shop's refund reverses. A paid refund does not record this, so it is found only if the shop took
+ * exactly one payment.
+ */
 export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
   if (refund.status === 'due') return dueFromShops(order).find(due => due.refund === refund)?.payment
   const shop = shopThatPays(order, refund)

@@ -15,8 +15,8 @@ export const rateOn = (...ticket: Parameters<typeof taxOn>): number => taxOn(...
 
 /**
  * An order's taxes as shown on screens, documents and reports. They are calculated once on the total for each rate, as EN
- * 16931 requires. Orders from releases up to 0.4.0 keep the amount that was printed. Merchandise is taxed once per rate,
- * and shares the tickets' line if the rate is the same.
+ * 16931 requires. Orders from releases up to 0.4.0 keep the amount that was printed. Merchandise is also taxed once per
+ * rate, and shares a tax line with the tickets if the rate is the same.
  */
 export function taxesIn(order: Taxed): IncludedTax[] {
   const { goods = [] } = order

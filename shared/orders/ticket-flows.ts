@@ -23,7 +23,7 @@ export interface TicketFlow {
   owedIn?: string
 }
 
-/** A ticket that was in the order at some time, with what it cost. */
+/** A ticket that the order has or once had, with its cost. */
 interface Had {
   line: TicketLine
   worth: Worth
@@ -61,7 +61,7 @@ export function flowsOf(whole: Order): TicketFlow[] {
   return withTaxOfTotal(flows, order)
 }
 
-/** Each flow carries its effect on the total tax for its rate, so that the flows add up to the tax on the receipt. */
+/** Gives each flow its effect on the total tax at its rate, so that the flows add up to the tax on the receipt. */
 function withTaxOfTotal(flows: readonly TicketFlow[], order: Order): TicketFlow[] {
   const keptByRate = new Map<number, number>()
   return flows.map(flow => {
@@ -77,7 +77,7 @@ function withTaxOfTotal(flows: readonly TicketFlow[], order: Order): TicketFlow[
   })
 }
 
-/** Leaves out the refunds of exchanges, which are part of each exchange's difference. */
+/** Groups the refunds by step. Exchange refunds are left out, because they are part of the exchange's price difference. */
 function refundsByStep({ refunds, exchanges = [] }: Order): [string, Refund[]][] {
   const bySteps = new Map<string, Refund[]>()
   for (const refund of refunds)
@@ -94,7 +94,8 @@ export const takenIn = (order: Order, exchange: Exchange): TicketLine[] =>
 function beforeExchanges({ lines, exchanges = [] }: Order): { first: TicketLine[]; taken: TicketLine[][] } {
   let first = [...lines]
   const taken = exchanges.toReversed().map(({ from, to }) => {
-    // New tickets come last. A ticket whose seat was since swapped with another order is found by position alone.
+    // New tickets are at the end of the list. If a seat has since been swapped with another order, find it by position
+    // alone.
     const brought = to.map(place => {
       const at = first.findLastIndex(line => isSamePlace(line, place))
       return first.splice(at >= 0 ? at : first.length - 1, 1)
@@ -130,8 +131,8 @@ function exchanged(
 }
 
 /**
- * The flows for one step's refunds, which may use several methods. A refund due stops being the venue's money at this
- * step, but only leaves the drawer at the later step that pays it.
+ * The flows for one step's refunds, which can use several methods. A refund due stops being the venue's money at this
+ * step, but does not leave the drawer until a later step pays it.
  */
 function refunded({ steps }: Order, had: Had[], parts: readonly Refund[]): TicketFlow[] {
   const back = parts.flatMap(part => part.lines).flatMap(place => takeOut(had, place))
@@ -187,7 +188,7 @@ export function debtsOf(
   return status === 'due' ? [owed] : [owed, paid]
 }
 
-/** The id of the step that paid out refunds due at this instant. */
+/** The id of the step that ran at `at` and paid out refunds due. */
 export const payingStep = (steps: Order['steps'], at: string): string | undefined =>
   steps?.find(step => step.at === at && isAction(step.action, 'paid-back'))?.operationId
 

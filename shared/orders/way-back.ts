@@ -24,7 +24,7 @@ interface RefundShare<To = RefundDestination> {
   cameBefore?: true
 }
 
-/** Splits `dueMinor` over the payments that are not yet refunded. A free ticket gives one part of zero. */
+/** Splits `dueMinor` over the payments that have not been refunded yet. For a free ticket, returns a single zero amount. */
 export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number): RefundShare[] {
   const returned = new Map<string, number>()
   const wayOf = (method: string, reference: string | undefined) =>
@@ -48,7 +48,7 @@ export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: n
     returned.set(way, (returned.get(way) ?? 0) - goneMinor)
     take(wayBack(payment), amountMinor - goneMinor, method === 'before')
   }
-  // An earlier refund by another method can leave a remainder that matches no payment.
+  // If an earlier refund used another method, there can be a remainder that matches no payment.
   take({ method: 'cash' }, leftMinor)
   return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
 }
@@ -72,8 +72,8 @@ const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =
   dueFromAgency(order).reduce((left, refund) => left - refund.amountMinor, withAgencyMinor(order))
 
 /**
- * The amount that an agency holds for these tickets. Tickets still in their original seats count at the agency's prices,
- * and exchanged tickets share the rest of its money.
+ * The amount that an agency holds for these tickets. Tickets that still have their original seats are valued at the
+ * agency's prices, and exchanged tickets share the rest of the agency's money.
  */
 function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   const listedMinor = (line: Place) =>
@@ -87,7 +87,10 @@ function agencyShareMinor(order: Order, lines: readonly Place[]): number {
   return worthOf(lines) + (exchanged && Math.round((restMinor * exchanged) / kept.filter(isExchanged).length))
 }
 
-/** The agency refunds `dueMinor` up to what it holds for these tickets. The rest was paid here and goes back the same way. */
+/**
+ * The agency refunds `dueMinor`, up to the amount that it holds for these tickets. The rest was paid at the venue and is
+ * refunded to the original payment method.
+ */
 export function throughAgency(
   order: Order,
   dueMinor: number,
@@ -104,7 +107,10 @@ export function throughAgency(
   return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
 }
 
-/** An order's payments, with the previous system's capped at what it took for these tickets or the ones they replaced. */
+/**
+ * An order's payments. Those taken by the previous system are capped at what it charged for these tickets, or for the
+ * tickets that they replaced.
+ */
 function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
   const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
   const isAmong = (those: readonly Place[]) => (place: Place) =>
@@ -135,8 +141,8 @@ export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]
     : waysBack(paidFor(order, lines), dueMinor)
 
 /**
- * The refunds due that will be paid by `method`: all of them, or as many as an agency's money covers. With `onlyBefore`,
- * payments made here keep their original method.
+ * The refunds due that will be paid by `method`. For an agency, this is only as many as its money covers. With
+ * `onlyBefore`, payments made at the venue keep their original method.
  */
 export function goingBy(
   order: Pick<Order, 'payments' | 'refunds'>,

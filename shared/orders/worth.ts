@@ -39,7 +39,7 @@ export function worthOf(
     sum(included.map(tax => tax.amountMinor)),
     paid.map((minor, n) => (lines[n]?.charges ? 0 : minor)),
   )
-  // In earlier releases, an exchange spread the discount over all tickets again. Any remainder goes to the first line.
+  // In earlier releases, an exchange redistributed the discount over all tickets. Any remainder goes to the first line.
   const restMinor = totalMinor - sum(paid)
   return lines.map(({ priceMinor }, n) => {
     const ownRestMinor = n === 0 ? restMinor : 0
@@ -53,7 +53,7 @@ export function worthOf(
   })
 }
 
-/** Returns a function that splits each part of a refund over these tickets in proportion: prices first, then fees. */
+/** Returns a function that splits each part of a refund proportionally over these tickets, covering prices before fees. */
 export function givingBack(worths: readonly Worth[]): (amountMinor: number) => Worth[] {
   const weights = worths.map(({ paidMinor, feeMinor }) => Math.max(0, paidMinor - feeMinor))
   const fees = worths.map(({ feeMinor }) => feeMinor)
@@ -70,7 +70,7 @@ export function givingBack(worths: readonly Worth[]): (amountMinor: number) => W
   }
 }
 
-/** The breakdown of a refund of `backMinor` in total for one ticket. */
+/** The breakdown of a refund for one ticket, where `backMinor` is the total refunded. */
 function backOf({ paidMinor, feeMinor, taxMinor }: Worth, backMinor: number): Worth {
   const feeBackMinor = Math.max(0, backMinor - (paidMinor - feeMinor))
   const taxBackMinor = paidMinor > 0 ? Math.round((taxMinor * backMinor) / paidMinor) : 0

@@ -12,11 +12,11 @@ const done = z.looseObject({})
 const method = z.enum(['cash', 'card'])
 const named = z.looseObject({ terminalId: z.string(), name: z.string() })
 
-/** The state of a performance's offline pack, as known to this till without the cluster. */
+/** What this till knows about a performance's offline pack without asking the cluster. */
 const packState = z.looseObject({
   rules: packRules.loose(),
   tills: z.array(named),
-  /** The names of the running sales tills that got no share because they started later. */
+  /** The names of the running sales tills that got no seats because they started after the seats were divided. */
   leftOut: z.array(z.string()).optional(),
   /** Empty until the first till has saved its pack. */
   windows: z.array(named.extend({ free: z.number(), firstBlank: z.number(), lastBlank: z.number() })),
@@ -114,7 +114,7 @@ export const packsContract = {
     ),
 }
 
-/** These only read the till's disk. They require a cashier, unless the till is cut off from its cluster. */
+/** These calls only read the till's disk. They require a cashier, unless the till is cut off from its cluster. */
 export const savedPacksContract = {
   packs: reads('anyone').output(
     z.looseObject({ packs: z.array(z.looseObject({ eventId: z.string(), title: z.string() })) }),

@@ -21,7 +21,7 @@ export const usualPackRules: OfflinePackRules = {
   notWindows: [],
 }
 
-/** Whether the till is cut off from its cluster. Signing in is then impossible, so its packs open without it. */
+/** Whether the till is cut off from its cluster. Nobody can sign in then, so its packs can be opened without signing in. */
 export function isDown(status: TerminalStatus | undefined, topology: Topology | undefined): boolean {
   const { phase, starting, notStarted, nodes = [] } = status ?? {}
   const causes = nodes.flatMap(({ cause }) => cause?.code ?? [])

@@ -32,9 +32,10 @@ const drawerPaperName = z.discriminatedUnion('is', [
 export type DrawerDocumentName = z.infer<typeof drawerPaperName>
 
 /**
- * An order's print job: tickets, gift cards, then the receipt. The first `printed` pieces have definitely been printed,
- * and up to `sent` may have been. `unsure`: the terminal or the connection failed midway, so someone has to check.
- * `failed`: none of the remaining pieces was sent. Neither is retried automatically.
+ * An order's print job: tickets, gift cards, then the receipt. `printed` is the number of pieces that have definitely
+ * been printed, and `sent` is the number that may have been. `unsure` means that the terminal or the connection failed
+ * midway, so someone has to check. `failed` means that none of the remaining pieces was sent. Neither is retried
+ * automatically.
  */
 const job = z.looseObject({
   jobId: z.string(),
@@ -69,8 +70,8 @@ const printerView = z.looseObject({
 export type PrinterView = z.infer<typeof printerView>
 
 /**
- * `opened`: a responsive printer received the pulse and acts on it immediately. `unconfirmed`: the pulse was sent, but
- * the printer gives no feedback. `shut`: no pulse was or will be sent.
+ * `opened`: the printer is responding and received the pulse, so the drawer opens immediately. `unconfirmed`: the pulse
+ * was sent, but the printer gives no feedback. `shut`: no pulse has been sent, and none will be.
  */
 const drawerOutcome = z.enum(['opened', 'unconfirmed', 'shut'])
 export type DrawerOutcome = z.infer<typeof drawerOutcome>
@@ -152,7 +153,8 @@ export const paperContract = {
     .errors(cannotPrint),
   /**
    * Increments the issue number of these tickets, so that only the new printout is accepted at the door. If this terminal
-   * has a printer, prints them marked as a reprint. The page generates `operationId`, as for every step on an order.
+   * has a printer, the tickets are printed and marked as reprints. The page generates `operationId`, as it does for every
+   * step on an order.
    */
   reprint: writesStep('reprint')
     .input(z.strictObject({ orderId: id, operationId: id, places }))
@@ -167,7 +169,7 @@ export const paperContract = {
         'LIMIT_EXCEEDED',
       ),
     ),
-  /** Prints the pieces of a job that are not known to be printed. */
+  /** Prints any pieces of a job that have not been confirmed as printed. */
   retry: reads('cashier')
     .input(z.strictObject({ jobId: z.string().max(300) }))
     .output(z.looseObject({}))
@@ -178,9 +180,10 @@ export const paperContract = {
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
   /**
-   * A document, as base64, for the page to open or save. `tickets` puts each ticket on a page of its own size; `sheets`
-   * puts three on an A4 page to be cut, for printing a group's tickets on an office printer. Without `places`, both
-   * include the order's gift cards; an order with neither gives its receipt.
+   * A base64-encoded document for the page to open or save. `tickets` puts each ticket on its own ticket-sized page.
+   * `sheets` puts three on an A4 page, so that a group's tickets can be printed on an office printer and cut out. Without
+   * `places`, both formats include the order's gift cards. If the order has no tickets or gift cards, its receipt is
+   * returned.
    */
   pdf: reads('cashier')
     .input(
@@ -208,15 +211,15 @@ export const paperContract = {
     .errors(refusing('NOT_FOUND', 'NOT_ITS_TICKETS', 'ORDER_IS', 'TICKET_KEY_REVOKED')),
 
   /**
-   * Prints a cash drawer document. Z reports, provisional counts and slips print automatically, and this retries that job
-   * if it is unfinished. Every print after the original is marked as a copy. An X report is recorded in the same way as
-   * by `drawers.interim`.
+   * Prints a cash drawer document. Z reports, provisional counts and slips print automatically, so this call retries the
+   * automatic job if it is unfinished. Every printout after the original is marked as a copy. An X report is recorded
+   * just as `drawers.interim` records it.
    */
   printDrawerPaper: writes('cashier')
     .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
     .output(z.looseObject({ jobId: z.string() }))
     .errors(refusing('NO_PRINTER', 'NOT_FOUND', 'SHIFT_IS', 'DISK_FAILED')),
-  /** The same document on A4, as base64. It counts as the original if none has been printed yet. */
+  /** A cash drawer document as a base64-encoded A4 PDF. It counts as the original if nothing has been printed yet. */
   drawerPdf: writes('cashier')
     .input(z.strictObject({ operationId: id, paper: drawerPaperName }))
     .output(z.looseObject({ fileName: z.string(), base64: z.string() }))
@@ -238,7 +241,7 @@ export const paperContract = {
     .errors(refusing('NO_PRINTER')),
   /** The printers listed by this computer's operating system. */
   systemPrinters: reads('manager').input(z.strictObject({})).output(listedPrinters),
-  /** Sets all printers of this terminal, and what they print automatically. `null` removes its roll printer. */
+  /** Sets all of this terminal's printers and what they print automatically. `null` removes the roll printer. */
   setPrinter: writes('manager')
     .input(
       z.strictObject({
@@ -254,7 +257,7 @@ export const paperContract = {
   ticketKeys: reads('admin')
     .input(z.strictObject({}))
     .output(z.looseObject({ terminals: z.array(ticketKeysOf) })),
-  /** For a stolen computer: tickets that its key signs from now on are invalid. */
+  /** Revokes a stolen computer's key. Any ticket signed with it from now on is invalid. */
   revokeTicketKey: writes('admin')
     .input(
       z.strictObject({
@@ -266,7 +269,7 @@ export const paperContract = {
     )
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
-  /** Generates a new key for this terminal. An admin must be signed in there. */
+  /** Generates a new key for this terminal. An admin must be signed in at the terminal itself. */
   renewTicketKey: writes('admin')
     .input(z.strictObject({ operationId: id }))
     .output(z.looseObject({}))

@@ -25,7 +25,7 @@ const device = z.looseObject({
 })
 const queue = z.looseObject({ kind: z.literal('queue'), name: installedPrinter.shape.name })
 
-/** Where a till's roll printer is: on a raw network port (9100 by default), on a local port or share, or behind a queue. */
+/** The address of a till's roll printer: a raw network port (9100 by default), a local port or share, or a print queue. */
 export const printerAddress = z.discriminatedUnion('kind', [network, device, queue])
 export type PrinterAddress = z.infer<typeof printerAddress>
 /** An address that the till opens directly. */
@@ -52,8 +52,8 @@ export type PrinterSettings = z.infer<typeof printerSettings>
 /**
  * The settings as stored in a till's record. Release 0.11.0 cannot read a record unless its `address` is a network
  * address or a Linux device. Any other address is stored as `actualAddress`, with `address` set to a device that does not
- * exist. A till downgraded to 0.11.0 therefore reports its printer as off and keeps the jobs, and choosing a printer
- * there replaces both fields.
+ * exist. A till downgraded to 0.11.0 therefore reports its printer as off and keeps the jobs. Choosing a printer on that
+ * till replaces both fields.
  */
 export const storedPrinter = printerSettings.extend({ actualAddress: printerAddress.optional() })
 type StoredPrinter = z.infer<typeof storedPrinter>

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { none } from '../base/refusal-data'
 
-/** Printing and email. */
+/** Refusals related to printing and email. */
 export const paperRefusals = {
   NO_PRINTER: { status: 409, data: none },
   /** The manual ticket has already been entered, as order `number`. */
@@ -9,7 +9,7 @@ export const paperRefusals = {
   /** The manual ticket's seat is in a basket at this `till`. */
   BLANK_IN_BASKET: { status: 409, data: z.looseObject({ till: z.string() }) },
   BLANK_UNKNOWN: { status: 404, data: z.looseObject({ blank: z.number() }) },
-  /** This till signs no tickets until an admin generates a new key for it. */
+  /** This till cannot sign tickets until an admin generates a new key for it. */
   TICKET_KEY_REVOKED: { status: 409, data: none },
   /** Neither the order's buyer nor an earlier message has an email address. */
   NO_MAIL_ADDRESS: { status: 409, data: none },

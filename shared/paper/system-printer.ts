@@ -1,6 +1,6 @@
 import { z } from 'zod'
 
-/** The smallest ticket size still fits a code that prints clearly at 203 dpi. */
+/** The limits on ticket size. Even the smallest ticket has room for a code that prints clearly at 203 dpi. */
 export const stockMm = { least: 50, leastLong: 85, most: 300 }
 const side = z.number().min(stockMm.least).max(stockMm.most).multipleOf(0.1)
 
@@ -11,7 +11,7 @@ export const stockPaper = z
   .looseObject({ kind: z.literal('stock'), widthMm: side, heightMm: side })
   .refine(({ widthMm, heightMm }) => Math.max(widthMm, heightMm) >= stockMm.leastLong)
 
-/** A printer, by its name in the operating system, and the paper loaded in it. */
+/** A printer's name in the operating system, and the paper loaded in it. */
 export const installedPrinter = z.looseObject({
   name: z.string().regex(/^\P{Cc}{1,260}$/u),
   paper: z.discriminatedUnion('kind', [rollPaper, sheetPaper, stockPaper]),
@@ -21,9 +21,9 @@ export type SystemPaper = InstalledPrinter['paper']
 
 /** Settings for printing through the operating system. */
 export const systemPrinterSettings = z.looseObject({
-  /** Prints tickets and gift cards. */
+  /** The printer for tickets and gift cards. */
   tickets: installedPrinter,
-  /** Prints all other documents. If absent, they go to the till's `printer`, or are not printed if it has none. */
+  /** The printer for all other documents. If absent, they go to the till's `printer`. Without either, they are not printed. */
   receipts: installedPrinter
     .extend({ paper: z.discriminatedUnion('kind', [rollPaper, sheetPaper]) })
     .optional(),

@@ -17,14 +17,14 @@ export type CollectionList = z.infer<typeof pickUpList>
 /** Where the cashier finds the tickets. `gone` means they have already been collected. */
 const source = z.enum(['envelope', 'printer', 'document', 'gone'])
 
-/** The envelopes in a PDF, each with a hash of its tickets' contents in that PDF. */
+/** The envelopes in a PDF, each with a hash of its tickets as they appear in the PDF. */
 const envelopes = z.array(z.object({ orderId: id, name: z.string(), hash: z.string().max(64) }))
 export type EnvelopesInPdf = z.infer<typeof envelopes>
 
 export const pickUpsContract = {
-  /** A live, alphabetical list of a performance's collections. Also includes named orders that already have their tickets. */
+  /** A live, alphabetical list of a performance's orders for collection. Includes named orders that already have their tickets. */
   list: reads('cashier').input(ofEvent).output(eventIterator(pickUpList)),
-  /** A live view of one order's collection. An order with no name or no tickets has none. */
+  /** A live view of one order's collection status. Orders without a name or without tickets have no such status. */
   ofOrder: reads('cashier')
     .input(ofOrder)
     .output(
@@ -40,7 +40,7 @@ export const pickUpsContract = {
   print: writes('cashier').input(ofEvent).output(done).errors(refusing('NO_PRINTER')),
   /** Stops after the envelope that is being printed. */
   stopPrinting: reads('cashier').input(ofEvent).output(done),
-  /** The missing envelopes as a PDF. If none is missing, the PDF contains all uncollected ones and `envelopes` is empty. */
+  /** The missing envelopes as a PDF. If none is missing, the PDF contains all uncollected envelopes and `envelopes` is empty. */
   document: changes
     .input(ofEvent)
     .output(z.looseObject({ fileName: z.string(), base64: z.string(), envelopes }))

@@ -30,12 +30,12 @@ export const pickUp = z.looseObject({
   reservedUntil: instant.optional(),
   /** How many of the party have been admitted. */
   came: z.number().optional(),
-  /** A reservation of house seats, which go back on hold if it is released. */
+  /** The reservation is for house seats, which go back on hold if it is released. */
   isOfHold: z.boolean().optional(),
   called: deed.optional(),
   /** The waiting-list entry that this reservation was offered to. */
   wish: z.object({ eventId: z.string(), username: z.string() }).optional(),
-  /** The customer with this offer is in the foyer. */
+  /** The customer who received this offer is in the foyer. */
   isHere: z.boolean().optional(),
   /** The outcome of a call about this offer, as recorded on the waiting list. */
   answer: callOutcome.optional(),
@@ -57,7 +57,7 @@ export const isOverdue = ({ state, reservedUntil = '' }: Collection, nowMs: numb
 const quarterMs = 15 * 60_000
 const dayMs = 86_400_000
 
-/** Extends a reservation's deadline by a day, but not past the start. From the start on, it adds a quarter of an hour. */
+/** Extends a reservation's deadline by a day, but not past the start. From the start time onwards, adds 15 minutes instead. */
 export function extendedMs(untilMs: number, startMs: number, nowMs: number): number {
   const fromMs = Math.max(untilMs, nowMs)
   return fromMs < startMs ? Math.min(startMs, fromMs + dayMs) : fromMs + quarterMs

@@ -24,7 +24,7 @@ export type Promoter = z.infer<typeof promoter>
 const sales = z.looseObject({ tickets: z.number(), comps: z.number(), keptMinor: z.number() })
 export type PromoterSales = z.infer<typeof sales>
 
-/** An event with its sales in total, on one business day, and on the day before. */
+/** An event with its total sales, its sales on one business day, and its sales on the day before. */
 const ownEvent = z.looseObject({
   eventId: z.string(),
   name: z.string(),
@@ -76,7 +76,7 @@ export type EventInDetail = z.infer<typeof eventInDetail>
 /** The maximum number of quota places in one order. */
 export const quotaPlacesAtOnce = 40
 
-/** A ticket type for a promoter's upcoming event, with how many of its places are in the quota and how many are available. */
+/** A ticket type for a promoter's upcoming event, with the number of places in the quota and the number available. */
 const quotaRow = z.looseObject({
   eventId: z.string(),
   eventName: z.string(),
@@ -116,7 +116,10 @@ export const promotersContract = {
   quotas: reads('manager')
     .input(z.strictObject({ presenter: z.string().max(160) }))
     .output(z.array(quotaRow)),
-  /** Resizes the quota to `places`, by blocking the ticket type's last available places or releasing the quota's first ones. */
+  /**
+   * Resizes the quota to `places`. Growing it blocks the ticket type's last available places, and shrinking it releases
+   * the quota's first places.
+   */
   setQuota: writes('manager')
     .input(
       z.strictObject({
@@ -133,8 +136,8 @@ export const promotersContract = {
 }
 
 /**
- * The calls available to promoters. Each call checks the caller's rights in the cluster and fails with `FORBIDDEN` if
- * they are missing. Another promoter's event is `NOT_FOUND`, as if it did not exist.
+ * The calls available to promoters. Each call checks the caller's permissions in the cluster and fails with `FORBIDDEN`
+ * if they are insufficient. Another promoter's event gives `NOT_FOUND`, as if it did not exist.
  */
 export const ownEventsContract = {
   /** The promoter's events with today's sales, earliest first. */

@@ -29,7 +29,7 @@ export type Account = keyof typeof usualAccounts
 export type AccountNumbers = Record<Account, string>
 export const accountNames = Object.keys(usualAccounts) as Account[]
 
-/** What the venue owes to its customers. */
+/** The accounts for money that the venue owes its customers. */
 export const owedAccounts = ['ticketsOwed', 'giftsOwed', 'deposits', 'dueBack'] as const satisfies Account[]
 
 export const accountLength = 40

@@ -6,16 +6,16 @@ const count = z.coerce.number().int().min(1)
 /** Selects the customers for a list. All conditions must be met. */
 export const customerFilter = z
   .strictObject({
-    /** Their latest answer for this consent purpose is yes. */
+    /** The customer's latest answer for this consent purpose is yes. */
     consent: z.enum(purposes),
     leastSpentMinor: count,
     leastVisits: count,
     mostVisits: z.coerce.number().int().min(0),
-    /** Their last visit was within this many months. */
+    /** The customer's last visit was within this many months. */
     withinMonths: count.max(1_200),
-    /** Their last visit was more than this many months ago, and they have no tickets for upcoming performances. */
+    /** The customer's last visit was more than this many months ago, and they have no tickets for upcoming performances. */
     awayMonths: count.max(1_200),
-    /** Their first visit was to one of the chosen performances. */
+    /** The customer's first visit was to one of the chosen performances. */
     visit: z.literal('first'),
   })
   .partial()

@@ -12,7 +12,7 @@ export type AccountingFileLayout = (typeof layouts)[number]
 type AccountingRows = readonly (readonly ReportValue[])[]
 type AccountingFileWriter = (rows: AccountingRows, keeping: Keeping) => string[]
 
-/** The report whose rows a layout needs. */
+/** The report that supplies the rows for a layout. */
 export const reportOf = (layout: AccountingFileLayout) => (layout === 'simple' ? 'bookings' : 'journal')
 
 const noTaxNames: Record<string, string> = { GBP: 'No VAT', AUD: 'BAS Excluded', NZD: 'No GST' }
@@ -83,7 +83,7 @@ const writers: Record<AccountingFileLayout, AccountingFileWriter> = {
 
 /**
  * The accounting export, which is a single file unless the layout has a line limit. Each file name starts with `stem`,
- * which includes the `period`, or else the range of days that have lines.
+ * which includes the `period`. Without a period, it includes the range of days that have lines.
  */
 export function bookFiles(
   layout: AccountingFileLayout,

@@ -9,9 +9,9 @@ interface AccountingEntry {
   day: string
   /** The venue's own account number or name. */
   account: string
-  /** The rate of the tax that the amount includes, in hundredths of a percent; null where tax does not apply. */
+  /** The rate of the included tax, in hundredths of a percent. Null where tax does not apply. */
   basisPoints: number | null
-  /** A debit is positive, a credit negative. */
+  /** Debits are positive and credits are negative. */
   amountMinor: number
   text: string
 }
@@ -26,7 +26,7 @@ export function lineTexts(books: ExportWords) {
     [texts[String(what)], dated(String(detail ?? ''))].filter(Boolean).join(': ')
 }
 
-/** The rows of the `bookings` report, with the venue's accounts and in the given language. */
+/** The rows of the `bookings` report, using the venue's accounts and the given language. */
 export function bookingsOf(
   rows: readonly (readonly ReportValue[])[],
   accounts: AccountNumbers,

@@ -10,13 +10,13 @@ export interface ReportColumn {
   kind: ReportColumnKind
   /** The column's explanation, if it differs from the default for its heading. */
   means?: keyof Catalogue['booksText']['meanings']
-  /** Identifies rows for other programs and for links, and is not shown. */
+  /** The column identifies rows for links and other programs, and is not shown. */
   isId?: boolean
   /** The column's total is meaningful, and is shown below the rows. */
   isSummed?: boolean
   /** The column is only shown if at least one row has a value in it. */
   isRare?: boolean
-  /** The column is shown after the named one. In the row data it comes last, so that other programs see no columns move. */
+  /** The column is shown after the named column. It comes last in the row data, so that no column moves for other programs. */
   follows?: string
 }
 

@@ -21,11 +21,11 @@ export const reportFilter = z.strictObject({
   /** Business days of the venue, inclusive. */
   from: day,
   until: day,
-  /** Defaults to the production's currency, or else to the one with the highest takings. */
+  /** Defaults to the production's currency, or else to the currency with the highest takings. */
   currency: currency.optional(),
   productionId: id.optional(),
   eventId: id.optional(),
-  /** The performances of a statement. */
+  /** The performances that a statement covers. */
   eventIds: z.array(id).max(mostSettled).optional(),
   eventType: z.string().max(60).optional(),
   /** Only the `customers` and `audience` reports use these. */
@@ -34,13 +34,13 @@ export const reportFilter = z.strictObject({
   mostCustomers: z.number().int().min(1).optional(),
   /** The name of a ticket type, in any event. Only the `stock` report uses it. */
   ticket: z.string().max(80).optional(),
-  /** The fields below narrow the page to one bar of a report. */
+  /** The fields below filter the page to a single bar in a report's chart. */
   seller: nameId.optional(),
   terminalId: id.optional(),
   method: z.string().max(20).optional(),
   /** A row of `by-goods`. Only the `orders` report uses it. */
   extra: z.string().max(120).optional(),
-  /** Event, ticket type and price type, separated by colons. Without the event, it matches that price on every date. */
+  /** Event, ticket type and price type, separated by colons. If the event is omitted, the price matches on every date. */
   priceKey: z.string().max(400).optional(),
   /** The names used in the run reports. */
   zone: z.string().max(80).optional(),
@@ -67,7 +67,7 @@ const reportPage = z.looseObject({
   revision: z.number().int(),
   at: z.iso.datetime(),
   currency,
-  /** Every currency with sales, the highest takings first. Amounts in different currencies are never added up. */
+  /** Every currency that has sales, highest takings first. Amounts in different currencies are never added together. */
   currencies: z.array(currency),
   /** In the order requested. The columns of each row are defined in `shared/reports/reports`. */
   reports: z.array(z.looseObject({ name: z.enum(reportNames), rows: z.array(z.array(value)) })),
@@ -110,7 +110,7 @@ export const reportsContract = {
     .input(z.strictObject({ seen: chartOfAccounts, wanted: chartOfAccounts }))
     .output(chartOfAccounts)
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Permanently closes this month and all earlier ones, in every currency. Does nothing if it is already closed. */
+  /** Permanently closes this month and all earlier months, in every currency. Does nothing if the month is already closed. */
   closeMonth: writes('manager')
     .input(z.strictObject({ month }))
     .output(z.looseObject({}))
@@ -127,7 +127,7 @@ export const reportsContract = {
     ),
   /**
    * Closes a settlement for these events, or a supplement if they are already settled. The till takes only the terms and
-   * currency from `seen`, recalculates the rest, and refuses if the result differs.
+   * currency from `seen` and recalculates the rest. The call is refused if the result differs from `seen`.
    */
   settle: writes('manager')
     .input(

@@ -4,7 +4,7 @@ import { accountIn, type JournalLine, type Keeping } from './journal'
 /** A line as posted by accounting software. The `netMinor` values of each journal add up to zero. */
 export type JournalLineBase = Omit<JournalLine, 'basisPoints' | 'taxMinor' | 'amountMinor'>
 
-/** Net lines with the tax on separate lines, in files of at most `most` lines. No journal spans two files. */
+/** Splits net lines and their separate tax lines into files of at most `most` lines. No journal spans two files. */
 export function postedFiles(
   lines: readonly JournalLine[],
   most: number,
@@ -50,7 +50,10 @@ function withTaxApart(journal: readonly JournalLine[], keeping: Keeping): Journa
   return [...named, ...taxes.values()].filter(({ netMinor }) => netMinor !== 0)
 }
 
-/** Splits a journal too long for one file. Each part is balanced against the deposits account, where those lines cancel out. */
+/**
+ * Splits a journal that is too long for one file. Each part gets a balancing line in the deposits account, and these
+ * lines cancel each other out.
+ */
 function inParts(journal: JournalLineBase[], most: number, keeping: Keeping): JournalLineBase[][] {
   const [first] = journal
   if (!first || journal.length <= most) return [journal]

@@ -6,7 +6,7 @@ import type { ReportValue } from './value'
 
 /** One line of a journal. Debits are positive, and the `amountMinor` values of each journal add up to zero. */
 export interface JournalLine {
-  /** Such as `BO-20261120-EUR`. Corrections to closed months go in a separate journal ending in `-C`. */
+  /** The journal's name, such as `BO-20261120-EUR`. Corrections to closed months go in a separate journal ending in `-C`. */
   journal: string
   day: string
   account: string
@@ -31,7 +31,7 @@ export const accountIn = (account: Account, { chart, books }: Keeping) => ({
   accountName: chart.titles[account] || books.exportText.bookings.accounts[account],
 })
 
-/** The rows of the `journal` report, with the venue's accounts and in the given language. */
+/** The rows of the `journal` report, using the venue's accounts and the given language. */
 export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Keeping): JournalLine[] {
   const { currency, books } = keeping
   const textOf = lineTexts(books)
@@ -49,7 +49,7 @@ export function journalOf(rows: readonly (readonly ReportValue[])[], keeping: Ke
   }))
 }
 
-/** The rows of the `journal` report, totalled for each account that has any. */
+/** Totals the rows of the `journal` report by account. Accounts without rows are omitted. */
 export function totalsByAccount(rows: readonly (readonly ReportValue[])[], keeping: Keeping) {
   const totals = new Map<unknown, { amountMinor: number; taxMinor: number }>()
   for (const [, account, , amount, , , tax] of rows) {

@@ -11,7 +11,7 @@ const toPayBack = {
   mischarged: { ...sum('chargedInError', 'money'), isRare: true },
 }
 
-/** Reports on how money came in, where it is, and who it is owed to. */
+/** The reports that show how money came in, where it is, and who it is owed to. */
 export const moneyReports = {
   /**
    * `net` is the money that reached the drawers and the bank. A gift card's money came in when it was sold, so gift card
@@ -40,7 +40,7 @@ export const moneyReports = {
     refunds: sum('givenBackOrUsed', 'money'),
     net: sum('balance', 'money'),
   },
-  /** Donations per order and day, including donated refunds and net of any that were refunded. */
+  /** Donations per order and day. Donated refunds are included, and refunded donations are deducted. */
   donors: {
     day: { heading: 'day', kind: 'day' },
     ...buyer,
@@ -62,7 +62,7 @@ export const moneyReports = {
     net: sum('amount', 'money'),
   },
   'due-back': { ...buyer, events: text('event'), ...toPayBack },
-  /** `due-back`, with a row for each performance of an order. */
+  /** Like `due-back`, but with a row for each performance in an order. */
   'due-by-date': { ...buyer, event: text('event'), ...toPayBack, ...ofDate },
   'due-by-production': { ...ofProduction, ...toPayBack },
   owed: { account: text('account'), amount: sum('amount', 'money') },

@@ -1,7 +1,7 @@
 import { saleRanges } from '../events/sale-ranges'
 import { id, ofDate, ofProduction, sum, text } from './column'
 
-/** How many places were sold in each range of shared/events/sale-ranges. */
+/** How many places were sold in each of the ranges defined in shared/events/sale-ranges. */
 const soldInRange = Object.fromEntries(saleRanges.map(({ key }) => [key, sum(key, 'count')]))
 
 const places = {
@@ -79,7 +79,10 @@ export const placeReports = {
     left: sum('left', 'count'),
     unpriced,
   },
-  /** The seating plan data for `seats`, packed so that 50,000 rows are not processed one by one on their way to the page. */
+  /**
+   * The data of `seats` for the seating plan. It is packed so that 50,000 rows need not be processed one by one on their
+   * way to the page.
+   */
   'seats-packed': {
     areaId: id('areaId'),
     standing: text('soldReservedOr'),

@@ -28,8 +28,8 @@ const stored: Record<ReportColumnKind, ParquetColumnType> = {
 }
 
 /**
- * A report's table as a Parquet file, for programs: ids unchanged, and amounts in minor units, such as `gross_minor`,
- * with a `currency` column. The writer library is loaded on demand.
+ * A report's table as a Parquet file, for use by other programs. Ids are unchanged, amounts such as `gross_minor` are in
+ * minor units, and there is a `currency` column. The writer library is loaded on demand.
  */
 export async function parquetOf(report: ExportableReport): Promise<ArrayBuffer> {
   const { parquetWriteBuffer } = await import('hyparquet-writer')

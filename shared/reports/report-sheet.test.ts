@@ -69,7 +69,7 @@ describe('a report as a sheet', () => {
 
   it('stores days and times as dates in the venue’s local time', async () => {
     const { cells } = await opened({ ...told, rows: [row] })
-    // Days since 1899-12-30: 2026-07-20 19:30.
+    // 2026-07-20 19:30, expressed in days since 1899-12-30.
     expect(cells.get('B5')).toMatchObject({ value: 46_223 + 19.5 / 24, format: 'yyyy-mm-dd hh:mm' })
     const days = await opened({ ...told, name: 'by-day', rows: [['2026-07-20', 1, 0, 0, 0]] })
     expect(days.cells.get('A5')).toMatchObject({ value: 46_223, format: 'yyyy-mm-dd' })

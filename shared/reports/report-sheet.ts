@@ -24,7 +24,7 @@ export interface ExportableReport {
   books: ExportWords
   /** The time zone for the report's times. */
   timeZone: string
-  /** The period that it covers, in words. */
+  /** The period that the report covers, in words. */
   when: string
   /** The cluster revision that the report reflects, and the instant at which it was read. */
   revision: number
@@ -44,7 +44,7 @@ export function withCancelled(
   }
 }
 
-/** Minimum column widths, in characters. A column of names fits its longest name, up to `longestName`. */
+/** Minimum column widths, in characters. A column of names grows to fit its longest name, up to `longestName`. */
 const widths: Record<ReportColumnKind, number> = {
   text: 12,
   count: 10,
@@ -128,7 +128,7 @@ function cellOf(value: ReportValue, kind: ReportColumnKind, told: ExportableRepo
 /** The `@` format keeps the cell as text whatever it begins with, even after it is edited. */
 const textCell = (value: string): CellObject => ({ value, type: String, format: '@' })
 
-/** `[$€]#,##0.00;-[$€]#,##0.00`: a spreadsheet shows `-€10.00`. */
+/** A format such as `[$€]#,##0.00;-[$€]#,##0.00`, which makes a spreadsheet show `-€10.00`. */
 function moneyFormat({ currency, books }: ExportableReport): string {
   const symbol = currencySymbol(currency)
   const digits = currencyDigits(currency)

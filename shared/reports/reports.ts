@@ -26,7 +26,7 @@ export const reportNames = Object.keys(reports) as [ReportName, ...ReportName[]]
 
 export interface TableColumn extends ReportColumn {
   key: string
-  /** The index of its value in a row. */
+  /** The index of the column's value in a row. */
   at: number
 }
 

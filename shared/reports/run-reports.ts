@@ -1,4 +1,4 @@
-/* Reports on a production's whole run. They include all its sales, regardless of the filter's dates. */
+/* The reports about a production's whole run. They include all its sales, regardless of the filter's dates. */
 
 /** The zone for places that no ticket type covers, or that are no longer on the plan. */
 export const noZone = 'no-zone'
@@ -39,7 +39,7 @@ export const runReports = {
     ...selling,
     potential,
   },
-  /** Running totals for each day on which one of them changed. `days` is negative after the first night. */
+  /** Running totals for each day on which any total changed. `days` is negative after the first night. */
   'run-pace': {
     productionId,
     day: { heading: 'day', kind: 'day' },
@@ -64,8 +64,8 @@ export const runReports = {
     potential,
   },
   /**
-   * One row for each seated area of each plan, with the plan identified by its last date. `seats` is a JSON list of
-   * `[slot, dates on offer, sold, comps, sales]`, omitting seats that were always on offer and never sold.
+   * One row for each seated area of each plan. A plan is identified by the last date that uses it. `seats` is a JSON list
+   * of `[slot, dates on offer, sold, comps, sales]`. It omits seats that were always on offer and never sold.
    */
   'run-seats': {
     eventId,

@@ -1,6 +1,6 @@
 import { id, ofDate, ofProduction, sum, text } from './column'
 
-/** The columns that sales reports share, whatever they group by. */
+/** The columns shared by all sales reports, regardless of their grouping. */
 const taken = {
   tickets: sum('tickets', 'count'),
   gross: sum('taken', 'money'),

@@ -18,7 +18,7 @@ export const statement = {
 /** The parts of a promoter's statement. */
 export const statementReports = {
   'statement-dates': { ...statement, capacity: { heading: 'places', ...count } },
-  /** A price that was changed has a row for each amount. `sold` excludes comps, and `takings` excludes fees. */
+  /** If a price was changed, each amount has its own row. `sold` excludes comps, and `takings` excludes fees. */
   'statement-sales': {
     ticket: { heading: 'ticket', kind: 'text' },
     price: { heading: 'price', kind: 'text' },

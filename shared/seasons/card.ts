@@ -64,7 +64,7 @@ export function usualSeatOf(lines: readonly TicketLine[]): TicketLine | undefine
   return line && isOdd(line) ? { ...line, ...ownSeatOn(line), door: undefined, viewNote: undefined } : line
 }
 
-/** The other dates of each season ticket that has a date among `chosen`. */
+/** The remaining dates of every season ticket that has a date in `chosen`. */
 export const restOfSeasonTickets = <Line extends Pick<TicketLine, 'season'>>(
   lines: readonly Line[],
   chosen: readonly Line[],

@@ -13,10 +13,13 @@ const forDates = ofPackage.extend({ eventIds })
 
 /** Who wants the package, and where they want to sit. Without a preference, they get the best available seats. */
 const seasonRequest = forDates.extend({
-  /** One for each person. */
+  /** One price type for each person. */
   priceTypes: z.array(id).min(1).max(packageLimits.people),
   zone: z.string().max(80).optional(),
-  /** A seat on the first date's plan, with the rest of the party beside it. `name` identifies it if another date comes first. */
+  /**
+   * A seat on the first date's plan. The rest of the party sits beside it. `name` identifies the seat if a different date
+   * comes first.
+   */
   at: z
     .strictObject({ areaId: id, slot: z.number().int().min(0), name: z.string().max(200).optional() })
     .optional(),
@@ -57,23 +60,23 @@ const subscriber = z.looseObject({
   username: z.string().optional(),
   email: z.string().optional(),
   phone: z.string().optional(),
-  /** The number of each order that holds one of the seats. */
+  /** The order number of each order that holds one of the seats. */
   number: z.string().optional(),
-  /** The package's dates that one of these season tickets never had, because they were added later. */
+  /** The package's dates that are missing from one of these season tickets because they were added after it was sold. */
   lacks: z.array(z.string()).optional(),
   /** The dates on which a seat differs from the usual one. `zone` is set if the zone differs too. */
   otherSeats: z
     .array(z.looseObject({ eventStart: instant, seat: z.string(), zone: z.string().optional() }))
     .optional(),
-  /** Set if this renewal holds another customer's seats because a merge has since been undone. */
+  /** Set if this renewal holds another customer's seats, which happens when a customer merge is undone. */
   seatsOf: z.string().optional(),
-  /** For a lost subscriber: whether they had no reservation, missed its deadline, or gave it up. */
+  /** For a lost subscriber: whether they got no reservation, missed its deadline, or gave it up. */
   offer: z.enum(['not-made', 'missed', 'made']).optional(),
   hasDeposit: z.boolean().optional(),
   /** The email about their reservation bounced. */
   hasBounced: z.boolean().optional(),
   state: z.enum(['renewed', 'new', 'waiting', 'lost']),
-  /** One per season ticket. For a lost subscriber, these are last season's seats. */
+  /** One seat per season ticket. For a lost subscriber, these are last season's seats. */
   seats: z.array(z.string()),
   orderId: z.string(),
 })
@@ -96,8 +99,8 @@ const notRenewed = z.looseObject({
   name: z.string().optional(),
   orderId: z.string(),
   /**
-   * The seats that `why` applies to. A holder gets all of their seats or none, so `others` counts their remaining seats,
-   * which were not reserved either.
+   * The seats that `why` applies to. A holder gets either all of their seats or none. `others` counts the holder's other
+   * seats, which were therefore not reserved.
    */
   seats: z.array(z.string()),
   others: z.number(),
@@ -132,7 +135,7 @@ export const seasonsContract = {
         priceTypes: z.array(z.string()),
       }),
     ),
-  /** The zones common to all these dates, with the total cost of one ticket per date for each price type. */
+  /** The zones common to all these dates. Each price type shows the total cost of one ticket for every date. */
   zones: reads('manager')
     .input(z.strictObject({ eventIds }))
     .output(
@@ -145,7 +148,7 @@ export const seasonsContract = {
             singlesMinor: z.number(),
           }),
         ),
-        /** If there is no common price: the fewest dates to remove so that the others have one. */
+        /** If the dates have no price in common: the fewest dates that must be removed so that the rest do. */
         odd: z.array(z.string()).optional(),
       }),
     )
@@ -180,8 +183,9 @@ export const seasonsContract = {
   /** A dry run of `renew`. Writes nothing. */
   foresee: reads('manager').input(ofPackage).output(renewed).errors(cannotSeat),
   /**
-   * Reserves last season's seats for their holders until a deadline, and emails them. A repeat call covers holders who
-   * have had no reservation or missed its deadline, and extends open reservations to a later deadline.
+   * Reserves last season's seats for their holders until a deadline, and emails the holders. Calling it again reserves
+   * seats for holders who got no reservation or missed their deadline. It also extends open reservations if the new
+   * deadline is later.
    */
   renew: writes('manager')
     .input(ofPackage.extend({ until: instant }))

@@ -6,7 +6,7 @@ import { instant } from '../events/event'
 /** One step can hold up to a hundred places across twenty ticket types. */
 export const packageLimits = { dates: 20, listed: 100, prices: 120, people: 10, places: 100 }
 
-/** The price per person for all dates. A zone is identified by its ticket type's name, because the id differs between dates. */
+/** The price per person for all dates. A zone is identified by its ticket type's name, because the id varies by date. */
 export const packagePrice = z.strictObject({
   zone: z.string().trim().min(1).max(80),
   priceType: id,
@@ -34,7 +34,7 @@ export const seasonPackage = z.looseObject({
   ...packageTerms.shape,
   packageId: id,
   prices: z.array(packagePrice.loose()),
-  /** The latest deadline of its renewals. */
+  /** The latest renewal deadline for this package. */
   renewsUntil: instant.optional(),
 })
 export type Package = z.infer<typeof seasonPackage>

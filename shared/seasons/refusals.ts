@@ -13,7 +13,7 @@ const reason = z.enum([
   'sold-out',
   /** A single date cannot be separated from an unpaid season ticket. */
   'whole',
-  /** Only a package with fixed dates that follows another can be renewed. */
+  /** A package can be renewed only if it has fixed dates and follows another package. */
   'no-renewal',
   /** A renewal deadline must be before the first date, and cannot be earlier than a previous deadline. */
   'late-deadline',
@@ -24,7 +24,7 @@ const reason = z.enum([
 export type SeasonReason = z.infer<typeof reason>
 
 export const seasonRefusals = {
-  /** `name` and `start` are those of the date in question. */
+  /** `name` and `start` identify the affected date. */
   SEASON_REFUSED: {
     status: 409,
     data: z.looseObject({ reason, name: z.string().optional(), start: z.string().optional() }),

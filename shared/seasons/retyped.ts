@@ -5,7 +5,7 @@ import { usualSeatOf } from './card'
 import type { Package, PackagePrice } from './package'
 import { sharesOf } from './shares'
 
-/** A season ticket is priced by the zone it was sold in, until all its dates have moved to another. */
+/** A season ticket is priced by the zone it was sold in, until all its dates have moved to another zone. */
 export function priceZoneOf(dates: readonly TicketLine[]): string {
   const { season, ticketName = '' } = usualSeatOf(dates) ?? {}
   return dates.every(line => isSameName(line.ticketName, ticketName))
@@ -13,7 +13,7 @@ export function priceZoneOf(dates: readonly TicketLine[]): string {
     : (season?.zone ?? ticketName)
 }
 
-/** A season ticket can change to its package's prices for its zone, unless some of its dates are missing. */
+/** The prices that a season ticket can change to: its package's prices for its zone, or none if any date is missing. */
 export function pricesFor(dates: readonly TicketLine[], packages: readonly Package[]): PackagePrice[] {
   const { season } = dates[0] ?? {}
   const pack = packages.find(({ packageId }) => packageId === season?.packageId)
@@ -22,9 +22,9 @@ export function pricesFor(dates: readonly TicketLine[], packages: readonly Packa
 }
 
 /**
- * Reprices one season ticket at another of its package's prices. Amounts added by exchanges are kept, unless the price is
- * for a new zone.
- * @param alone returns a date as a single ticket of that price type
+ * Reprices a season ticket at one of its package's other prices. Amounts added by exchanges are kept, unless the price is
+ * for a different zone.
+ * @param alone converts a date to a single ticket of the new price type
  */
 export function atPackagePrice(
   dates: readonly TicketLine[],

@@ -18,7 +18,10 @@ const placesOf = z.looseObject({
   count: z.number(),
 })
 
-/** A parked basket. `openUntil` uses its till's clock. If that till is down, the places are released two minutes later. */
+/**
+ * A parked basket. `openUntil` uses the clock of the basket's till. If that till is down, the places are released two
+ * minutes later.
+ */
 const standingBasket = z.looseObject({
   terminalId: z.string(),
   basketId: z.string(),
@@ -26,14 +29,14 @@ const standingBasket = z.looseObject({
   openedAt: z.string(),
   openUntil: z.string(),
   customerName: z.string().optional(),
-  /** The basket was not parked, but left behind by a till that died, so it contains only its places. */
+  /** The basket was left behind by a till that died, rather than parked, so only its places are known. */
   isOfDeadTill: z.boolean().optional(),
   extensions: z.number(),
   /** Excludes season ticket dates. */
   places: z.array(placesOf),
   seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   goods: z.array(goodsLine.pick({ kind: true })).optional(),
-  /** These are not deducted from the total. */
+  /** Vouchers are not deducted from the total. */
   vouchers: z.array(z.string()).optional(),
   currency: z.string(),
   totalMinor: z.number(),
@@ -55,14 +58,14 @@ export const entered = z.object({
   collector: collector.optional(),
 })
 
-/** Operations on a basket between adding its first place and selling it. */
+/** Operations on an open basket, from when its first place is added until it is sold. */
 export const basketsContract = {
   /** A live list of the baskets parked at any terminal, and those left by dead tills. */
   aside: reads('cashier').input(z.strictObject({ resume })).output(feedOf(standing, standing)),
 
   /**
-   * Restarts the basket's hold time, as often as the venue allows. The basket keeps its id unless an earlier response was
-   * lost, in which case its lease cannot be renewed and it continues as `newBasketId`.
+   * Restarts the basket's hold timer, as many times as the venue allows. The basket normally keeps its id. If an earlier
+   * response was lost, its lease cannot be renewed, so it continues as `newBasketId`.
    */
   extend: writes('cashier')
     .input(moved)
@@ -74,7 +77,7 @@ export const basketsContract = {
       moved.extend({
         customerName: z.string().trim().min(1).max(80),
         forMs: z.number().int().min(60_000).max(86_400_000).optional(),
-        /** If a customer donates their change, `changeOfMinor` holds the cash it came from. */
+        /** If a customer donates their change, `changeOfMinor` is the amount of cash that they handed over. */
         goods: z
           .array(z.strictObject({ ...goodsLine.shape, changeOfMinor: z.number().int().optional() }))
           .max(goodsLimits.pieces)

@@ -25,7 +25,7 @@ it('avoids leaving a single seat where possible', () => {
 })
 
 it('takes the available adjacent seats, and the nearest seats for everyone else', () => {
-  // As with E 15 and E 16 in front of F 17 and F 18, putting both new seats in row F would leave E 16 on its own.
+  // If the party has E 15, giving it F 17 and F 18 would leave E 16 as a lone empty seat.
   expect(join(['xxxx.xx', 'xxxxx..'], [3], 2)).toEqual({ slots: [4, 12], beside: 1 })
   expect(join(['xxxxxxx', 'xxxxx..', 'x......'], [0], 1)).toEqual({ slots: [15], beside: 0 })
 })

@@ -24,22 +24,22 @@ export interface BestRequest {
   most: number
 }
 
-/** The limit on split groups to search for. Splits are only needed for the last few seats and for large groups. */
+/** The maximum number of split groups to search for. Splits are only needed for the last few seats and for large groups. */
 const splitsAtMost = (count: number) => (count > 20 ? 3 : 8)
 
 /**
  * The best groups of `count` available seats, best first. These are the seats that the next customers would get if each
- * asked for `count` in turn, so no two groups share a seat and they can be taken in any order.
+ * asked for `count` in turn. No two groups share a seat, so they can be taken in any order.
  *
- * A group's cost, in seat widths, is the mean distance of its seats from the best point in the auditorium (eight widths
- * from the stage, on its centre line, with sideways distance counting half), plus eight for each lone seat that it leaves
- * beside it. A single customer therefore gets a lone seat if that is no worse. A gap in a row is an aisle, and seats
- * across it are not side by side. Better grades come first, and restricted-view seats come last. Wheelchair spaces and
- * their companion seats are given only on request.
+ * A group's cost, in seat widths, is the mean distance of its seats from the best point in the auditorium. That point is
+ * on the stage's centre line, eight widths from the stage, and sideways distance counts half. Each lone seat left beside
+ * the group adds eight to the cost. A single customer therefore gets a lone seat if that is no worse. A gap in a row is
+ * an aisle, and seats across it are not side by side. Better grades come first, and restricted-view seats come last.
+ * Wheelchair spaces and their companion seats are given only on request.
  *
  * A group is split only when there are not enough seats side by side. It is spread over consecutive rows if one part of
- * the auditorium has room for everyone, and otherwise over as few nearby parts as possible, avoiding seating anyone
- * alone.
+ * the auditorium has room for everyone. Otherwise it is spread over as few nearby parts as possible. Nobody is seated
+ * alone if that can be avoided.
  *
  * The search visits the best blocks first, and stops when no remaining block can be better.
  * @returns fewer than `most` groups, or none, when the seats run out
@@ -61,7 +61,7 @@ export function bestGroups(parts: readonly SeatedPart[], request: BestRequest): 
 /** A group with at least this fraction of the best score is just as good to a customer. */
 const asGoodFrom = 0.95
 
-/** The first group in `ranked`, plus those that are no more split and score almost as well. */
+/** The first group in `ranked`, plus any group that scores almost as well and is not split any further. */
 export function aboutAsGood(ranked: readonly BestGroup[]): BestGroup[] {
   const [best] = ranked
   if (!best) return []
@@ -87,7 +87,7 @@ export function leftOf(
   )
 }
 
-/** `looked` lists the blocks that were searched, which is all of them if fewer than `most` runs were found. */
+/** `looked` lists the blocks that were searched. If fewer than `most` runs were found, it lists every block. */
 function sideBySide(
   blocks: Iterator<AvailableBlock>,
   { count, most, wheelchairs = 0 }: BestRequest,

@@ -10,7 +10,7 @@ export type HoldKind = z.infer<typeof holdKind>
 export const blockKind = z.enum([...holdKinds, 'group', 'kill', 'companion'])
 export type BlockKind = z.infer<typeof blockKind>
 
-/** `withdrawn`: a slot that was removed when a standing area shrank; it comes back when the area grows. */
+/** `withdrawn` marks a slot that was removed when a standing area was reduced. It is restored if the area grows again. */
 export const storedBlockKind = z.enum([...blockKind.options, 'withdrawn', 'other'])
 
 export const blockReason = z.string().max(300)
@@ -58,7 +58,7 @@ export const slotRange = z.strictObject({
 })
 export type SlotRange = z.infer<typeof slotRange>
 
-/** How many slots one step may block or unblock. */
+/** The maximum number of slots that one step can block or unblock. */
 export const blockedAtOnce = 2_000
 
 /** The number of slots in `ranges`, including duplicates. */
@@ -66,7 +66,7 @@ export function slotCount(ranges: readonly SlotRange[]): number {
   return ranges.reduce((sum, { first, last }) => sum + Math.max(0, last - first + 1), 0)
 }
 
-/** Each slot in `ranges` once, in ascending order within each area. Areas keep the order in which they are listed. */
+/** The distinct slots in `ranges`, in ascending order within each area. Areas keep the order in which they are listed. */
 export function slotsOf(ranges: readonly SlotRange[]): { areaId: string; slot: number }[] {
   const byArea = new Map<string, Set<number>>()
   for (const { areaId, first, last } of ranges) {
@@ -79,7 +79,7 @@ export function slotsOf(ranges: readonly SlotRange[]): { areaId: string; slot: n
   )
 }
 
-/** The fewest ranges that cover `places`. This is the inverse of `slotsOf` if the places are in the order that it returns. */
+/** The fewest ranges that cover `places`. This is the inverse of `slotsOf`, provided the places are in `slotsOf` order. */
 export function rangesOf(places: readonly { areaId: string; slot: number }[]): SlotRange[] {
   const ranges: SlotRange[] = []
   for (const { areaId, slot } of places) {
@@ -90,6 +90,6 @@ export function rangesOf(places: readonly { areaId: string; slot: number }[]): S
   return ranges
 }
 
-/** The agency that sells a held place. A quota with no holder, or in the promoter's name, belongs to the promoter. */
+/** The agency that sells a held place. A quota belongs to the promoter if it has no holder or is in the promoter's name. */
 export const agencyOf = ({ kind, holder }: BlockWhy, { presenter }: { presenter?: string | undefined }) =>
   kind === 'quota' && holder && holder !== presenter ? holder : undefined

@@ -43,7 +43,7 @@ export const blocksContract = {
     .input(blockTerms.extend({ operationId: id, basketId: id }))
     .output(z.looseObject({}))
     .errors(refusing('IN_THE_PAST', 'BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED', 'NOT_ON_SALE')),
-  /** Changes why and until when places are blocked. With `releaseAt: null`, the rule for their kind applies. */
+  /** Changes a block's reason and release time. With `releaseAt: null`, the rule for its kind applies. */
   change: writes('manager')
     .input(
       stepOnSlots.extend({
@@ -58,7 +58,10 @@ export const blocksContract = {
     .input(stepOnSlots)
     .output(blocked)
     .errors(refusing('NOT_BLOCKED', 'EDITED_MEANWHILE')),
-  /** Moves blocked places into a basket here, if their kind lets the caller sell them. A returned place is blocked again. */
+  /**
+   * Moves blocked places into a basket at this till, if the caller is allowed to sell that kind of block. A place that is
+   * returned is blocked again.
+   */
   unblockIntoBasket: writes('cashier')
     .input(
       z.strictObject({

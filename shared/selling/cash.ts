@@ -2,7 +2,7 @@ import { Refusal } from '../contract/refusals'
 import type { Order, Payment } from '../orders/order'
 import type { Charges } from './charges'
 
-/** The smallest coin in minor units, for currencies where it is more than one. */
+/** The value of the smallest coin, for currencies where it is more than one minor unit. */
 const coins: Record<string, number> = {
   AUD: 5,
   CAD: 5,
@@ -27,7 +27,7 @@ export const coinOf = (currency: string, { roundsEuro }: Charges): number =>
 /** Rounds to the nearest amount payable in coins, half up. */
 export const inCoins = (minor: number, coinMinor: number): number => Math.round(minor / coinMinor) * coinMinor
 
-/** What really changed hands for a payment or a refund, after any change. */
+/** The amount that actually changed hands in a payment or refund, net of any change given. */
 export const movedMinor = ({
   amountMinor,
   roundingMinor = 0,

@@ -12,14 +12,14 @@ export const tax = z.looseObject({
   basisPoints: z.number().int().min(0).max(10_000),
 })
 
-/** The counter fee on every ticket that is not free, in orders of one currency. */
+/** The counter fee charged on every paid ticket. It applies to orders in one currency. */
 export const fee = z.looseObject({
   name: z.string().min(1).max(80),
   perTicketMinor: amountMinor,
   currency,
 })
 
-/** A production's overrides for tax and fee. An absent part uses the venue's setting, and a fee of zero means no fee. */
+/** A production's own tax and fee. If either is absent, the venue's setting applies. A fee of zero means no fee. */
 const ownCharges = z.looseObject({ tax: tax.optional(), fee: fee.optional() })
 export const chargesByProduction = z.record(z.string(), ownCharges)
 
@@ -47,7 +47,7 @@ function feeAt(event: ChargeableEvent, venue: Charges) {
   return inCurrency(event.currency, own?.fee) ?? inCurrency(event.currency, venue.fee)
 }
 
-/** The fee on each ticket of this performance that is not free. */
+/** The fee on each paid ticket for this performance. */
 export const feeIn = (event: ChargeableEvent, venue: Charges): number =>
   feeAt(event, venue)?.perTicketMinor ?? 0
 

@@ -15,8 +15,8 @@ import { tender } from './tender'
 import { wantedBest } from './wanted-best'
 
 /**
- * One customer's tickets before payment. `deadlineInMs` is the time left at the moment of sending, by the terminal's
- * monotonic clock; a page counts down from there.
+ * One customer's tickets before payment. `deadlineInMs` is the time that was left when this was sent, measured by the
+ * terminal's monotonic clock. A page counts down from that value.
  */
 export const basket = z.looseObject({
   basketId: z.string(),
@@ -40,7 +40,7 @@ const released = z.looseObject({
 })
 export type Released = z.infer<typeof released>
 
-/** What a cashier asks for: one seat, any `count` of an area, or the best seats together. */
+/** What a cashier asks for: a specific seat, any `count` places in an area, or the best seats together. */
 export const wanted = z.discriminatedUnion('pick', [
   z.strictObject({
     pick: z.literal('slot'),
@@ -124,8 +124,8 @@ const receipt = z.looseObject({ order, changeMinor: z.number() })
 export type SaleReceipt = z.infer<typeof receipt>
 
 /**
- * Work that was interrupted when the terminal stopped: a sale that was not completed, or a step on an order, whether
- * completed or not. Without `deal`, its contents are unknown.
+ * Work that was interrupted when the terminal stopped. This is either an incomplete sale or a step on an order, which may
+ * or may not be complete. If `deal` is absent, the contents are unknown.
  */
 const cutShort = z.looseObject({
   /** The id of the order, or of the step. */
@@ -139,10 +139,10 @@ const cutShort = z.looseObject({
 export type CutShort = z.infer<typeof cutShort>
 
 /**
- * The open work at this till. `recovered` lists sales that were interrupted but later found to be complete, so the money
- * was taken but the tickets may not have been printed. `cutShort` lists all other interrupted work. Both are kept until
- * the next customer is served or a cashier has read them. `paying` lists orders awaiting a card device's result, started
- * in any window, even before a restart.
+ * The open work at this till. `recovered` lists sales that were interrupted but later found to be complete. Their money
+ * was taken, but their tickets may not have been printed. `cutShort` lists all other interrupted work. Both lists are
+ * kept until the next customer is served or a cashier has read them. `paying` lists orders that are awaiting a card
+ * device's result, including those started in another window or before a restart.
  */
 const till = z.looseObject({
   baskets: z.array(basket),
@@ -157,17 +157,15 @@ export const sellingContract = {
   /** A live feed of this terminal's open baskets, for all of its windows. */
   baskets: reads('cashier').input(z.strictObject({ resume })).output(feedOf(till, till)),
 
-  /**
-   * Announces the id of a window's next sale. The terminal journals it now, so that paying need not wait for the disk.
-   */
+  /** Announces the id of a window's next sale. The terminal journals it now, so that the payment need not wait for the disk. */
   prepare: reads('cashier')
     .input(z.strictObject({ orderId: id }))
     .output(z.looseObject({})),
 
   /**
-   * Adds places to a basket, creating it if necessary. Either all are added or none. The basket's places listed in
-   * `instead` are released in the same step unless they are requested again, so a group can grow or move without ever
-   * losing its seats.
+   * Adds places to a basket, creating the basket if necessary. Either all are added or none. The places in `instead` are
+   * released in the same step, unless they are requested again. This lets a group grow or move without ever losing its
+   * seats.
    */
   hold: writes('cashier')
     .input(
@@ -207,7 +205,7 @@ export const sellingContract = {
     .input(z.strictObject({ basketId: id, places: z.array(place).min(1).max(2_000) }))
     .output(z.looseObject({ basket: basket.optional() }))
     .errors(refusing('BASKET_CHANGED', 'BASKET_TAKEN', 'HOLD_EXPIRED')),
-  /** Releases a whole basket. */
+  /** Releases all of a basket's places. */
   release: writes('cashier')
     .input(z.strictObject({ basketId: id }))
     .output(z.looseObject({}))
@@ -248,8 +246,8 @@ export const sellingContract = {
     .output(receipt)
     .errors({ ...cannotPay, ...refusing('NOT_ON_SALE', 'IN_THE_PAST') }),
   /**
-   * Keeps a basket's places on an invoice, which gets its own number. No money counts as received until
-   * `orders.collect`. The places are kept until the invoice is paid or cancelled.
+   * Puts a basket's places on an invoice, which gets its own number. No money counts as received until `orders.collect`
+   * is called. The places are kept until the invoice is paid or cancelled.
    */
   invoice: writesStep('sale')
     .input(fromBasket.extend({ to: invoiceTo, dueAt: instant }))
@@ -277,7 +275,7 @@ export const sellingContract = {
     )
     .output(receipt)
     .errors({ ...cannotHold, ...cannotPay, ...refusing('PRICE_CHANGED') }),
-  /** Sells goods without tickets. With a card among the payments the order waits, as after `beginPayment`. */
+  /** Sells goods without tickets. If any payment is by card, the order waits, as it does after `beginPayment`. */
   sellGoods: writesStep('sale')
     .input(
       fromBasket
@@ -292,7 +290,8 @@ export const sellingContract = {
     .output(z.looseObject({})),
   /**
    * Determines for certain the outcome of a sale whose response was lost. Either the order exists, or a tombstone makes
-   * any late copy of the request fail. `wasCutShort` means that every window reports the sale, or already has.
+   * any late copy of the request fail. `wasCutShort` means that every window reports, or has already reported, the sale
+   * as interrupted.
    */
   settle: writes('cashier')
     .input(z.strictObject({ orderId: id }))

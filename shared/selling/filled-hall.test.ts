@@ -14,7 +14,7 @@ function chance(seed: number): () => number {
   }
 }
 
-// A brute-force version of the rule, written from its description: it scores every choice of seats separately.
+// A brute-force version of the rule, written from the rule's description. It scores every choice of seats separately.
 
 const touching = (a: Seat, b: Seat) => a.y === b.y && Math.abs(a.x - b.x) < 1.5
 
@@ -77,7 +77,7 @@ function loneSeats(section: Section, taken: ReadonlySet<number>): number {
 
 const bigHall = () => hall(40, [15, 20, 15])
 
-/** Groups of one to eight, until 70 % of the seats are taken. */
+/** Seats groups of one to eight people until 70 % of the seats are taken. */
 function filled(section: Section, seed: number, place: (taken: Set<number>, count: number) => number[]) {
   const random = chance(seed)
   const taken = new Set<number>()

@@ -16,7 +16,7 @@ export interface SeatedPart {
 export interface AvailableBlock {
   areaId: string
   block: SeatingBlock
-  /** Available ordinary seats in any zone. A leftover seat could still be sold together with these. */
+  /** The available ordinary seats in any zone. A leftover seat could still be sold together with one of these. */
   free: boolean[]
   /** Available seats in a requested zone. */
   wanted: boolean[]
@@ -33,7 +33,7 @@ export interface SeatSpan {
 export interface SeatRun extends SeatSpan {
   /** The mean distance from the best point in the auditorium, in seat widths, plus any penalty for leaving a lone seat. */
   cost: number
-  /** How many more lone seats there are once this run is taken; negative if it takes a lone seat. */
+  /** The change in the number of lone seats once this run is taken. Negative if the run uses up a lone seat. */
   alone: number
 }
 
@@ -44,8 +44,7 @@ const apartCost = 4
 
 /**
  * The blocks of all parts, ordered by their best seat. Availability is looked up lazily, block by block.
- * @param isPutIn selects which of the wheelchair spaces that replace other seats are included in the rows. Defaults to
- * none
+ * @param isPutIn whether to include a wheelchair space that replaces other seats. By default, none is included
  */
 export function* freeBlocks(
   parts: readonly SeatedPart[],
@@ -69,7 +68,10 @@ export function* freeBlocks(
   }
 }
 
-/** A table has no ends, so list its seats from an available one after a taken one. That way no available run is cut in two. */
+/**
+ * Rotates a table's seats to start at an available seat that follows a taken one. A table has no ends, so this avoids
+ * cutting an available run in two.
+ */
 function fromFreeSeat(table: SeatingBlock, { isFree }: SeatedPart): SeatingBlock {
   const free = table.seats.map(({ slot }) => isFree(slot))
   const first = free.findIndex((isFree, n) => isFree && !free.at(n - 1))
@@ -82,8 +84,8 @@ export const leastCost = (block: SeatingBlock, count: number) =>
   block.lowestCost - (count === 1 ? aloneCost : 0)
 
 /**
- * The runs of `count` seats in a block that can be offered. They are available, in the right zones, have exactly
- * `wheelchairs` wheelchair spaces, and include companion seats only beside their own wheelchair space.
+ * The runs of `count` seats in a block that can be offered. A run must be available, be in the right zones, and have
+ * exactly `wheelchairs` wheelchair spaces. It can include a companion seat only beside that seat's wheelchair space.
  */
 export function* runsOf(of: AvailableBlock, count: number, wheelchairs: number): Generator<SeatRun> {
   const { block, wanted } = of

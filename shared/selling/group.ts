@@ -1,2 +1,2 @@
-/** The most places in one basket: this many claims and their order still fit into one transaction. */
+/** The maximum number of places in a basket. This many claims still fit into one transaction, along with their order. */
 export const largestGroup = 2_000

@@ -1,6 +1,6 @@
 /**
- * The state of one area's slots for the screens, packed as one character per slot and indexed by slot. Plain text
- * survives every transport, can be compared with `===`, and takes 50 KB for 50,000 seats.
+ * The state of an area's slots, packed for the screens as a string with one character per slot. Plain text survives every
+ * transport, can be compared with `===`, and takes 50 KB for 50,000 seats.
  */
 export const slotState = {
   free: '.',
@@ -10,7 +10,7 @@ export const slotState = {
   blocked: 'b',
   /** An available wheelchair space that replaces other seats. It can be taken, but is not counted as remaining. */
   spare: 'w',
-  /** The place has no claim, but [a rival](./rivals.ts) has one. */
+  /** The place itself is unclaimed, but [a rival](./rivals.ts) is claimed. */
   ended: 'x',
   /** No seat of the section has this slot. */
   none: '-',

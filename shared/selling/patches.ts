@@ -22,7 +22,7 @@ export function neighboursOf<S extends SeatSpan>(spans: readonly S[]): Neighbour
   return neighbours
 }
 
-/** A patch is a set of spans in consecutive rows with no aisle between them, so its people can talk over their shoulders. */
+/** Groups spans into patches. A patch covers consecutive rows with no aisle, so people can talk over their shoulders. */
 export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
   const patches: S[][] = []
   const seen = new Set<S>()
@@ -45,7 +45,7 @@ export function patchesOf<S>(neighbours: Neighbours<S>): S[][] {
 interface SpanBounds<S extends SeatSpan> {
   span: S
   seats: readonly Seat[]
-  /** The maximum distance to its neighbours, in seat widths. */
+  /** The maximum distance to a neighbour, in seat widths. */
   reach: number
   left: number
   right: number

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { message } from '../base/message'
 import { basketEnd, none, placeRef, placesLeft, takenPlace } from '../base/refusal-data'
 
-/** Holding places and selling them. */
+/** Refusals related to holding and selling places. */
 export const sellingRefusals = {
   SEAT_TAKEN: { status: 409, data: z.looseObject({ taken: z.array(takenPlace) }) },
   SOLD_OUT: {
@@ -42,7 +42,7 @@ export const sellingRefusals = {
   },
   /** A merchandise item's price has changed. If `name` is absent, the item is no longer sold. */
   ARTICLE_CHANGED: { status: 409, data: z.looseObject({ name: z.string().optional() }) },
-  /** `why: 'gone'`: the basket disappeared before its deadline, and this till does not know who ended it. */
+  /** `why: 'gone'` means that the basket disappeared before its deadline, and this till does not know who closed it. */
   HOLD_EXPIRED: {
     status: 409,
     data: z.looseObject({
@@ -70,6 +70,6 @@ export const sellingRefusals = {
   /** Another sale already has this id. */
   ORDER_EXISTS: { status: 409, data: z.looseObject({ orderId: z.string(), number: z.string() }) },
   ORDER_ABANDONED: { status: 409, data: z.looseObject({ orderId: z.string() }) },
-  /** This till could not write the record that must be on its disk before a sale is sent. */
+  /** This till could not write to its disk, which it must do before sending a sale. */
   DISK_FAILED: { status: 507, data: none },
 } as const

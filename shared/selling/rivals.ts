@@ -2,8 +2,8 @@ import type { TakenPlace } from '../contract/refusals'
 import type { Seat, Section } from '../halls/venue'
 
 /*
- * A wheelchair space may replace ordinary seats, which are then taken out. The space and each of those seats are rivals.
- * Claiming one makes the other unavailable until the claim is removed.
+ * A wheelchair space can replace ordinary seats, which are then removed. The space is a rival of each of those seats.
+ * Claiming a place makes its rivals unavailable until the claim is removed.
  */
 
 interface Rivals {
@@ -43,5 +43,5 @@ export function freeOfRivals(
 
 export type EndedPlace = NonNullable<TakenPlace['ends']>
 
-/** The requested place that is unavailable because of `taken`: either that place itself or the rival that it blocks. */
+/** The requested place that `taken` makes unavailable. This is either `taken` itself or its rival. */
 export const placeLost = (taken: TakenPlace): TakenPlace => ({ ...taken, ...taken.ends })

@@ -3,7 +3,7 @@ import type { Seat } from '../halls/venue'
 import { fromCentre, middleOf, type SeatRun, seatsOf } from './free-seats'
 import { neighboursOf, patchesOf } from './patches'
 
-/** The reasons that explain the choice of a group's seats. */
+/** The reasons why a group's seats were chosen. */
 export type BestReason =
   | 'side-by-side'
   | 'split'
@@ -14,14 +14,14 @@ export type BestReason =
   | 'restricted-view'
   | 'companion-beside'
 
-/** Seats that could be given together. */
+/** Seats that could be assigned to one group. */
 export interface BestGroup {
   seats: readonly { areaId: string; row: string; seat: Seat }[]
   /** The number of separate runs. 1 means that all seats are side by side. */
   pieces: number
   /** The number of patches. 1 means consecutive rows in one part of the auditorium. */
   patches: number
-  /** 100 at the best point in the auditorium, and 50 at twenty seat widths from it. */
+  /** The score is 100 at the best point in the auditorium, and 50 at a distance of twenty seat widths. */
   score: number
   reasons: readonly BestReason[]
 }
@@ -33,7 +33,7 @@ const goodRowWithin = 3
 /** Seats are central if their midpoint is within this many seat widths of the stage's centre line. */
 const centralWithin = 3
 
-/** Builds a group from `runs`. The other runs are placed near the first. */
+/** Builds a group from `runs`. The first run is the one that the others are placed near. */
 export function groupOf(runs: readonly SeatRun[]): BestGroup {
   const seats = runs.flatMap(run =>
     seatsOf(run).map(seat => ({ areaId: run.of.areaId, row: run.of.block.row, seat })),
@@ -48,7 +48,7 @@ export function groupOf(runs: readonly SeatRun[]): BestGroup {
   }
 }
 
-/** How far the pieces of a group are from its first one, in seat widths. */
+/** How far a group's other pieces are from its first piece, in seat widths. */
 export function spreadOf([first, ...others]: readonly SeatRun[]): number {
   if (!first) return 0
   const middle = middleOf(first)

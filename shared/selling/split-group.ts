@@ -7,7 +7,7 @@ import { spreadOf } from './seat-group'
 interface SeatingSpace {
   length: number
   middle: Point
-  /** The mean distance of its seats from the best point in the auditorium. */
+  /** The mean distance of these seats from the best point in the auditorium. */
   cost: number
 }
 
@@ -19,11 +19,11 @@ interface Patch extends SeatingSpace {
   /** Longest first. */
   stretches: readonly CandidateSpan[]
   neighbours: Neighbours<CandidateSpan>
-  /** The cost of its best stretch. */
+  /** The cost of the patch's best stretch. */
   lowestCost: number
 }
 
-/** How many patches with room for the whole group are tried in each area. */
+/** How many patches are tried in each area, counting only those with room for the whole group. */
 const patchesTried = 3
 /** How many centres to try when splitting a group. */
 const centresTried = 8
@@ -31,10 +31,10 @@ const centresTried = 8
 const alonePersonCost = 12
 
 /**
- * Seats `count` people who cannot all sit side by side. Uses consecutive rows if one part of the auditorium has room for
- * everyone, and otherwise as few nearby parts as possible, avoiding seating anyone alone. Wheelchair users keep as many
- * of their party beside them as will fit.
- * @returns undefined if there are not enough seats at all
+ * Finds seats for `count` people who cannot all sit side by side. Uses consecutive rows if one part of the auditorium has
+ * room for everyone, and otherwise as few nearby parts as possible. Nobody is seated alone if that can be avoided.
+ * Wheelchair users keep as many of their party beside them as will fit.
+ * @returns undefined if there are not enough seats in total
  */
 export function splitRuns(
   blocks: readonly AvailableBlock[],
@@ -144,8 +144,8 @@ function patchOf(stretches: readonly CandidateSpan[], neighbours: Neighbours<Can
 }
 
 /**
- * Yields sets of the fewest `rooms` that hold `count` seats, each around a different centre. The centres are the best
- * rooms, and the largest room, which always gives a result.
+ * Yields the smallest sets of `rooms` that hold `count` seats, each built around a different centre. The best rooms are
+ * tried as centres, and so is the largest room, which always gives a result.
  */
 function* fewestRooms<R extends SeatingSpace>(
   rooms: readonly R[],
@@ -191,7 +191,10 @@ function lengthOf(
   return seats
 }
 
-/** Picks at most `pieces` rooms for `count` people, starting at `centre` and adding the nearest that still lets the rest fit. */
+/**
+ * Picks at most `pieces` rooms for `count` people. Starts at `centre` and keeps adding the nearest room that still allows
+ * everyone to be seated.
+ */
 function gather<R extends SeatingSpace>(
   rooms: readonly R[],
   centre: R,
@@ -225,7 +228,7 @@ function seatedIn({ stretches, neighbours }: Patch, count: number, near: Point |
   return best?.runs ?? []
 }
 
-/** Grows sets of stretches row by row from one stretch, always adding the nearest neighbour. */
+/** Grows sets of stretches row by row, starting from one stretch and always adding the nearest neighbour. */
 function* grown(
   stretches: readonly CandidateSpan[],
   neighbours: Neighbours<CandidateSpan>,
@@ -252,7 +255,10 @@ function* grown(
   }
 }
 
-/** Separate patches cost most, then people who sit alone, then the distance from each other and from the best point. */
+/**
+ * The penalties, largest first, are for separate patches, for people who sit alone, and for distance from each other and
+ * from the best point.
+ */
 function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
   const count = runs.reduce((sum, run) => sum + run.count, 0)
   const alone = runs.filter(run => run.count === 1).length
@@ -268,7 +274,7 @@ function costOf(runs: readonly SeatRun[], near: Point | undefined): number {
 /** Larger than the width of any auditorium. */
 const apartCost = 1_000
 
-/** Seats `count` people in the stretches, filling the first one and avoiding seating anyone alone. */
+/** Places `count` people in the stretches, filling the first stretch. Nobody is seated alone if that can be avoided. */
 function seated(
   stretches: readonly CandidateSpan[],
   count: number,
@@ -303,8 +309,8 @@ function seated(
 }
 
 /**
- * Picks the wheelchair spaces with as many of the party as fit beside them, and seats the rest as near as possible. If
- * there are not enough adjacent wheelchair spaces, each gets one companion until the companions run out.
+ * Picks the wheelchair spaces and seats as many of the party beside them as will fit. The rest sit as near as possible.
+ * If there are not enough adjacent wheelchair spaces, each space gets one companion until the companions run out.
  */
 function aroundWheelchairs(
   blocks: readonly AvailableBlock[],

@@ -25,7 +25,7 @@ export const collectTender = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('transfer'), amountMinor, reference: reference.optional() }),
 ])
 
-/** A refund method. A gift card is credited, a donation stays with the venue, and an agency refunds the money that it took. */
+/** A refund method. The money can also be credited to a gift card, donated to the venue, or refunded by the agency that took it. */
 export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('cash') }),
   z.strictObject({ method: z.literal('card'), reference: reference.optional() }),

@@ -3,8 +3,8 @@ import { id } from '../base/ids'
 
 /**
  * Requests the best `count` numbered seats together, in one area or in all areas of the ticket type. `priceTypes` gives a
- * price for each seat, and `priceType` one price for all. `accessible` is how many must be wheelchair spaces, with the
- * other seats beside them.
+ * price for each seat, whereas `priceType` applies to all of them. `accessible` is the number that must be wheelchair
+ * spaces. The other seats go beside those spaces.
  */
 export const wantedBest = z
   .strictObject({

@@ -2,11 +2,11 @@ import type { Place } from '../orders/order'
 import { freeBlocks, fromCentre, runsOf, type SeatedPart, type SeatRun } from './free-seats'
 import { type BestGroup, groupOf } from './seat-group'
 
-/** Seats of a group that are side by side. */
+/** A run of adjacent seats within a group. */
 export interface SeatGroupPart {
   areaId: string
   row: string
-  /** In their order along the row. */
+  /** The slots, in order along the row. */
   slots: readonly number[]
   labels: readonly string[]
   /** The distance from the middle of the piece to the stage's centre line, in seat widths. */
@@ -19,8 +19,8 @@ export interface SeatingExplanation extends Pick<BestGroup, 'reasons' | 'score' 
 }
 
 /**
- * Rates `places` by the rule that finds the best seats, to explain why they were chosen.
- * @param parts their `isFree` must also be true for the places themselves
+ * Explains why `places` were chosen, by rating them with the rule that finds the best seats.
+ * @param parts each part's `isFree` must also return true for `places`
  */
 export function seatingOf(
   parts: readonly SeatedPart[],
@@ -51,8 +51,8 @@ function runAt(of: SeatRun['of'], start: number, count: number): SeatRun {
   const seats = of.block.seats.slice(start, start + count)
   const wheelchairs = seats.filter(seat => seat.kind === 'wheelchair').length
   for (const run of runsOf(of, count, wheelchairs)) if (run.start === start) return run
-  // The rule would never offer these seats, so they were chosen by hand, such as a companion seat without its wheelchair
-  // space.
+  // The rule would never offer these seats (a companion seat without its wheelchair space, say), so they were chosen by
+  // hand.
   const cost = of.block.costs.slice(start, start + count).reduce((sum, each) => sum + each, 0) / count
   return { of, start, count, alone: 0, cost }
 }

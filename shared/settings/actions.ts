@@ -27,7 +27,7 @@ export const venueActions = {
   'charges-set': productionCharges.extend({ productionId: text }),
   'month-closed': z.object({ month: text, lines: number, hash: text }),
   'gift-issued': z.object({ amountMinor: number, currency: text }),
-  /** `amountMinor` is what was taken off the card. */
+  /** `amountMinor` is the amount deducted from the card. */
   'gift-cancelled': z.object({ amountMinor: number, currency: text }),
   'article-set': z.object(article.shape),
   'article-removed': named,
@@ -48,7 +48,7 @@ export const venueActions = {
   'backup-folder-set': folder,
   'window-set': storedAudienceRules,
   'cancelling-set': z.object({ isAllowed: z.boolean() }),
-  /** The tickets of an order that was not sold by a cashier were sent to a printer. `order` is its number. */
+  /** Tickets were sent to a printer for an order that no cashier sold. `order` is the order number. */
   'tickets-handed-out': z.object({ order: text }),
   'ticket-key-drawn': z.object({ publicKey: text }),
   'ticket-key-revoked': z.object({ publicKey: text, reason: text }),

@@ -24,10 +24,10 @@ export const venueSettings = z.strictObject({
   paperNote: z.string().trim().max(160),
   /** The venue's colour on its documents, such as `#1f4fd6`. If empty, the application's colour is used. */
   accent: z.union([z.literal(''), z.string().regex(/^#[0-9a-f]{6}$/)]),
-  /** The currency of new events; existing events keep theirs. */
+  /** The currency for new events. Existing events keep their currency. */
   currency,
   timeZone: z.string().min(1).max(60).refine(isTimeZone, { message: 'no such time zone' }),
-  /** When one business day ends and the next begins. It is left unchanged if the caller omits it throughout. */
+  /** When one business day ends and the next begins. It is left unchanged if both `seen` and `wanted` omit it. */
   businessDayStartsAt: z.iso.time({ precision: -1 }).default(usualDayStart),
 })
 export type VenueSettings = z.infer<typeof venueSettings>
@@ -37,11 +37,11 @@ export const sellingSettings = z.strictObject({
   holdTtlMs: z.number().int().min(minuteMs).max(dayMs),
   maxExtensions: z.number().int().min(0).max(100),
   asideTtlMs: z.number().int().min(minuteMs).max(dayMs),
-  /** Added to every ticket that is not free, in orders of the fee's currency; `null`: no fee. */
+  /** Added to every paid ticket in orders that use the fee's currency. `null` means no fee. */
   fee: z
     .strictObject({ name: z.string().trim().min(1).max(80), perTicketMinor: priceMinor.min(1), currency })
     .nullable(),
-  /** Included in every price and in the fee; `null`: no tax is shown. */
+  /** Included in every price and in the fee. `null` means that no tax is shown. */
   tax: z
     .strictObject({
       name: z.string().trim().min(1).max(80),
@@ -75,8 +75,8 @@ const settings = z.looseObject({
 })
 
 /**
- * The settings that all tills of this venue share. A change includes the values that its author saw, so two users can
- * change different settings at once, and get a refusal if they change the same one.
+ * The settings that all of the venue's tills share. A change includes the values that its author saw. Two users can
+ * therefore change different settings at once, but a conflicting change to the same setting is refused.
  */
 export const settingsContract = {
   /** The current settings, with defaults for those that were never set. */
@@ -87,7 +87,7 @@ export const settingsContract = {
     .input(z.strictObject({ seen: venueSettings.optional(), wanted: venueSettings }))
     .output(z.looseObject(venueSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Sets the card device for this till only, and forgets any card terminal that it was connected to. */
+  /** Sets the card device for this till only. Any card terminal that the till was connected to is forgotten. */
   setCardDevice: writes('manager')
     .input(z.strictObject({ operationId: id, kind: answeredDeviceKind }))
     .output(z.looseObject({}))
@@ -106,12 +106,12 @@ export const settingsContract = {
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** The charges apply to all the production's dates, even those added later. Tickets already held or sold keep theirs. */
+  /** The charges apply to all the production's dates, even those added later. Tickets already held or sold are unaffected. */
   setCharges: writes('manager')
     .input(z.strictObject({ productionId: id, seen: productionCharges, wanted: productionCharges }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE', 'NOT_FOUND', 'HOUSE_NOT_RAISED')),
-  /** The venue's languages for accounts and tickets, and its own names in each language. */
+  /** Sets the languages for the venue's accounts and tickets, and the venue's own names in each language. */
   setLanguages: writes('manager')
     .input(z.strictObject({ seen: venueLanguages.strict(), wanted: venueLanguages.strict() }))
     .output(z.looseObject({}))

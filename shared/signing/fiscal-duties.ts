@@ -1,4 +1,4 @@
-/** The countries whose till regulations this application does not meet, with sources. The README lists the same links. */
+/** The countries whose till regulations this application does not meet, each with a source. The README has the same links. */
 export const barredCountries = [
   { country: 'AT', source: 'https://docs.pretix.eu/trust/fiscal/austria/' },
   { country: 'FR', source: 'https://pasteque.org/Retour-des-attestations-individuelles-de-conformite' },

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { instant } from '../events/event'
 
-/** The signing devices that a till can use. Both are simulated, and the silent one demonstrates a failure. */
+/** The signing devices that a till can use. Both are simulated, and `silent-stand-in` demonstrates a failure. */
 export const signingDeviceKinds = ['stand-in', 'silent-stand-in'] as const
 export type SigningDeviceKind = (typeof signingDeviceKinds)[number]
 

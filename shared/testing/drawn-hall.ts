@@ -2,8 +2,8 @@ import type { Seat, Section } from '../halls/venue'
 import type { SeatedPart } from '../selling/free-seats'
 
 /**
- * One row per string. `.` is available, `x` is taken, `w` is an available wheelchair space, `c` is the companion seat
- * after it, and a blank is an aisle. Slots are numbered across all rows.
+ * Builds a hall from one string per row. `.` is available, `x` is taken, `w` is an available wheelchair space, `c` is the
+ * companion seat that follows it, and a blank is an aisle. Slots are numbered across all rows.
  */
 export function drawnHall(...rows: string[]): SeatedPart {
   const taken = new Set<number>()

@@ -4,7 +4,7 @@ interface GridPlanOptions {
   sections?: number
   rows: number
   seats: number
-  /** Overrides fields of a seat; `null` leaves the seat out. Its `seatId` is `s<section>-<row>-<seat>`, from 1. */
+  /** Overrides a seat's fields, or omits the seat by returning `null`. `seatId` is `s<section>-<row>-<seat>`, counting from 1. */
   change?(seat: PlanSeat): Partial<PlanSeat> | null | undefined
 }
 

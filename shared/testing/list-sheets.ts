@@ -16,7 +16,7 @@ export const venue: VenueTerms = {
 }
 const nowMs = Date.parse('2027-01-01T12:00:00Z')
 
-/** Reads a file as its detected kind of list, for a venue with one hall. */
+/** Detects the kind of list in a file and reads it, for a venue with one hall. */
 export function read(content: string | Uint8Array, answers: ImportAnswers = {}) {
   const table = openTable(typeof content === 'string' ? strToU8(content) : content)
   const kind = kinds.find(kind => kind === kindOf(table))

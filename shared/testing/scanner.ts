@@ -9,7 +9,7 @@ const positions = [
 
 const dead = '◌'
 
-/** What each position types, alone and with Shift, as libxkbcommon reports it. */
+/** The character that each key produces, without and with Shift, as reported by libxkbcommon. */
 const layouts = {
   us: ["`1234567890-=qwertyuiop[]\\asdfghjkl;'zxcvbnm,./", '~!@#$%^&*()_+QWERTYUIOP{}|ASDFGHJKL:"ZXCVBNM<>?'],
   german: [
@@ -54,7 +54,7 @@ export interface Scanner {
   computer?: KeyboardLayout
   /** The layout that the scanner is set to. The factory default is `us`. */
   setTo?: KeyboardLayout
-  /** Caps Lock is on. In German and French Windows it shifts the `digits` row as well. */
+  /** Caps Lock is on. On German and French Windows, it also shifts the number row (`digits`). */
   capsLock?: 'letters' | 'digits'
 }
 

@@ -32,7 +32,7 @@ const knownAccess = z.looseObject({
 const accessState = z.looseObject({
   /** The cluster that this terminal uses. Absent for the embedded cluster. */
   now: knownAccess.optional(),
-  /** The cluster for the next start, unless overridden at startup. Absent for the embedded cluster. */
+  /** The cluster to use at the next start, unless it is overridden at startup. Absent for the embedded cluster. */
   next: knownAccess.optional(),
   /** Where a saved password and key are stored: in the system's keyring, or in a file that only its owner can read. */
   secretsKeptBy: z.enum(['system', 'file']),
@@ -42,16 +42,16 @@ const accessState = z.looseObject({
 export type AccessState = z.infer<typeof accessState>
 
 /**
- * Without `access`, the current settings are used. With `isEdit`, omitted fields keep their current values, but a
- * secret is never sent to a node that it was not meant for.
+ * Without `access`, the current settings are used. With `isEdit`, omitted fields keep their current values. However, a
+ * saved secret is never sent to a node that it was not meant for.
  */
 const about = z.strictObject({ access: wantedAccess.optional(), isEdit: z.boolean().optional() })
 
 const saved = z.looseObject({ saved: z.boolean(), nodes: z.array(nodeTest) })
 
 /**
- * Which cluster this terminal uses, and how it connects. Restricted to admins, except when signing in is impossible
- * because the cluster rejects the terminal or has no users yet. Anyone at the terminal can then use it.
+ * Which cluster this terminal uses, and how it connects. These calls are normally restricted to admins. If nobody can
+ * sign in, because the cluster rejects the terminal or has no users yet, anyone at the terminal can make them.
  */
 export const accessContract = {
   state: reads('anyone').output(accessState),
@@ -61,16 +61,14 @@ export const accessContract = {
     .output(z.looseObject({ nodes: z.array(nodeTest) })),
   /** Saves the settings for the next start, but only if they pass the test, because a till that cannot start cannot sell. */
   save: writes('anyone').input(about).output(saved).errors(refusing('COMPUTERS_REFUSED')),
-  /** Like `save`, with settings fetched from the till that made this invitation code. */
+  /** Like `save`, but fetches the settings from the till that created this invitation code. */
   join: writes('anyone')
     .input(z.strictObject({ code: z.string().max(200) }))
     .output(saved)
     .errors(refusing('INVITATION_UNUSABLE', 'COMPUTERS_REFUSED')),
   /** Switches to this computer's own cluster at the next start. */
   forget: writes('anyone').output(z.looseObject({})).errors(refusing('COMPUTERS_REFUSED')),
-  /**
-   * Connects to the inviting computer at its new address, `host`. The till recognises it by its certificate authority.
-   */
+  /** Connects to the inviting computer at its new address, `host`. The computer is recognised by its certificate authority. */
   findInviter: writes('anyone')
     .input(z.strictObject({ host: z.string().regex(/^[\w.-]{1,200}$/) }))
     .output(z.looseObject({}))

@@ -59,15 +59,15 @@ export const nodeTest = z.looseObject({
   endpoint: z.string(),
   /** Absent if the test passed. */
   problem: connectionProblem.optional(),
-  /** The node's version; undefined if it was not reached, or does not report it. */
+  /** The node's version. Undefined if the node was not reached or does not report a version. */
   version: z.string().optional(),
-  /** Which cluster it belongs to. */
+  /** The cluster that the node belongs to. */
   clusterId: z.string().optional(),
   /** The node's version has known bugs and is only suitable for a demo. */
   belowFloor: z.boolean(),
   /** The node has users, and its version lets them read more than their permissions allow. */
   usersReadTooMuch: z.boolean().optional(),
-  /** The node has users, which old etcd versions protect badly, and does not report its version. */
+  /** The node has users but does not report its version. This matters because old etcd versions protect users poorly. */
   isVersionHidden: z.boolean().optional(),
 })
 export type NodeTest = z.infer<typeof nodeTest>

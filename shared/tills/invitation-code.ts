@@ -5,7 +5,7 @@ export interface Invitation {
   port: number
   /** Eight hexadecimal digits, valid for one till. */
   secret: string
-  /** The first twenty hex digits of the SHA-256 of the inviting till's certificate authority, which is too many to forge. */
+  /** The first twenty hex digits of the SHA-256 of the inviting till's certificate authority. Twenty are too many to forge. */
   fingerprint: string
 }
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 
-/** A till of this cluster. */
+/** A till in this cluster. */
 const sellingTill = z.looseObject({
   /** Absent until the till first starts. */
   terminalId: z.string().optional(),
@@ -13,7 +13,7 @@ const sellingTill = z.looseObject({
   /** For a headless till: the till that hosts it. */
   hostedBy: z.string().optional(),
   running: z.boolean(),
-  /** The application's version, while the till runs. */
+  /** The application's version. Only set while the till is running. */
   version: z.string().optional(),
   /** This is the till that is handling the call. */
   isOwn: z.boolean(),
@@ -22,7 +22,7 @@ const sellingTill = z.looseObject({
     .looseObject({
       id: z.string(),
       since: z.iso.datetime(),
-      /** The address at which the till last reached this computer. `reachable` means that this computer still has it. */
+      /** The address at which the till last reached this computer. `reachable` means that the computer still has that address. */
       address: z.string(),
       reachable: z.boolean(),
       /** When the till's certificate expires. `isRenewing` means that the till gets a new one as soon as it is running. */
@@ -35,7 +35,10 @@ export type SellingTill = z.infer<typeof sellingTill>
 
 const invitationsState = z.looseObject({
   tills: z.array(sellingTill),
-  /** The venue's format version, the highest that this release supports, and the running tills that only support older ones. */
+  /**
+   * The venue's format version, the highest version that this release supports, and the running tills that support only
+   * older versions.
+   */
   level: z.looseObject({ house: z.number(), release: z.number(), olderTills: z.array(z.string()) }),
   /** The addresses at which others could reach this computer. Absent if it cannot invite tills. */
   addresses: z.array(z.string()).optional(),
@@ -43,7 +46,7 @@ const invitationsState = z.looseObject({
   anotherTill: z.string().optional(),
   /** The open invitation. */
   invitation: z.looseObject({ code: z.string(), address: z.string(), until: z.iso.datetime() }).optional(),
-  /** How the last invitation ended: a till joined, it expired, or somebody tried to guess its code. */
+  /** How the last invitation ended: a till joined, the invitation expired, or somebody tried to guess the code. */
   ended: z.enum(['joined', 'over', 'guessed']).optional(),
 })
 export type InvitationsState = z.infer<typeof invitationsState>
@@ -53,8 +56,9 @@ export const invitationsContract = {
   /** The current tills and invitation, followed by each change. */
   state: reads('admin').output(eventIterator(invitationsState)),
   /**
-   * Opens an invitation for one till, replacing any open one. With `keepsData`, its computer may become the standby or a
-   * voting node. The first such invitation takes a few seconds, because this computer's nodes are reduced to one.
+   * Opens an invitation for one till, replacing any open invitation. With `keepsData`, the invited computer can become
+   * the standby or a voting node. The first such invitation takes a few seconds, because this computer has to scale down
+   * to a single node.
    */
   invite: writes('admin')
     .input(

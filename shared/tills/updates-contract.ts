@@ -5,9 +5,9 @@ import { reads } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 
 /**
- * Why the till could not check for updates (`unreachable`, `no-release`) or did not install one: baskets are open, a show
- * begins within three hours, another voting node is down, the archive does not match its checksum, or it could not be
- * unpacked and started.
+ * Why the till could not check for updates (`unreachable`, `no-release`) or did not install one. An update is not
+ * installed if baskets are open, a show begins within three hours, or another voting node is down. It also fails if the
+ * archive does not match its checksum, or cannot be unpacked and started.
  */
 const updateProblem = z.enum([
   'unreachable',
@@ -24,7 +24,7 @@ const updatesState = z.looseObject({
   version: z.string(),
   source: z.string().optional(),
   lookedAt: z.string().optional(),
-  /** A till can only install an update if it runs from one of our packages, and only from a folder or an https address. */
+  /** A till can install an update only if it runs from one of our packages and the source is a folder or an https address. */
   newer: z.looseObject({ version: z.string(), canInstall: z.boolean() }).optional(),
   isInstalling: z.boolean().optional(),
   problem: updateProblem.optional(),

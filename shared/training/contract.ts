@@ -16,7 +16,7 @@ export type PreparedTraining = z.infer<typeof prepared>
 
 /** Practice on a throw-away copy of the venue. Nothing here changes the venue's cluster. */
 export const trainingContract = {
-  /** Creates this till's training copy if it has none. The connection stays on the real venue. */
+  /** Creates this till's training copy if it has none. The page stays connected to the real venue. */
   prepare: reads('cashier').output(prepared),
   /**
    * Switches this connection to the training copy for the rest of its lifetime. A page calls this before anything else.
@@ -26,7 +26,7 @@ export const trainingContract = {
     .input(z.strictObject({ trainingId: id, token: z.string().max(200) }))
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND')),
-  /** The copy is deleted when its last window has left. */
+  /** The copy is deleted when the last window leaves training mode. */
   leave: reads('anyone').output(z.looseObject({})),
   /** The current state of the user's exercises, followed by each change. */
   sheet: reads('cashier').output(eventIterator(sheet)).errors(refusing('NOT_FOUND')),

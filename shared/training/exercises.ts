@@ -36,7 +36,7 @@ const ofSold =
   order =>
     order.status === 'sold' ? rule(order) : undefined
 
-/** The exercises that are completed with an order, listed in the sequence in which they are offered. */
+/** The exercises that are checked against an order, in the sequence in which they are offered. */
 const rules = {
   change: ofSold(order => {
     if (order.lines.length !== 1) return 'notOne'
@@ -98,7 +98,7 @@ export interface TrainingEventFeatures {
   hasWheelchairPlace: boolean
 }
 
-/** Ten exercises that can be done in this venue. `card` and `undo` stand in for those that cannot. */
+/** Ten exercises that can be done in this venue. `card` and `undo` replace any that the venue does not support. */
 export function exercisesFor({ hasTwoPrices, hasWheelchairPlace }: TrainingEventFeatures): Exercise[] {
   const leftOut = [hasTwoPrices ? 'card' : 'family', hasWheelchairPlace ? 'undo' : 'wheelchair']
   return exercises.filter(exercise => !leftOut.includes(exercise))

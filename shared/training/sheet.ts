@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Order } from '../orders/order'
 import { type Exercise, exercises, judge, misses } from './exercises'
 
-/** One trainee's exercises. `miss` is what the latest attempt got wrong, assuming it was meant for that exercise. */
+/** One trainee's exercises. `miss` is what was wrong with the latest attempt, assuming that it was aimed at this exercise. */
 export const sheet = z.looseObject({
   tries: z.number(),
   rows: z.array(
@@ -16,7 +16,7 @@ export const emptySheet = (offered: readonly Exercise[]): TrainingSheet => ({
   rows: offered.map(exercise => ({ exercise, isDone: false })),
 })
 
-/** Ticks off the exercises that the order completes. An order that completes one does not count as a miss for the others. */
+/** Ticks off the exercises that the order completes. If it completes any, it does not count as a miss for the others. */
 export function afterOrder(before: TrainingSheet, order: Order): TrainingSheet {
   const right = before.rows.filter(row => !row.isDone && judge(row.exercise, order) === 'right')
   if (right.length > 0)

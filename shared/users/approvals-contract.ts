@@ -6,7 +6,10 @@ import { stepNames, stepsAlone } from './approvals'
 import { pin } from './pin'
 import { presentPassword } from './session-contract'
 
-/** The token that a page gets for a PIN and sends with its request. Valid for that one step, for some minutes. */
+/**
+ * The token that a page receives in exchange for a PIN and sends with its request. It is valid for one step and expires
+ * after a few minutes.
+ */
 export const approval = z.string().min(1).max(80)
 
 /** A user who has a PIN. The PIN is only revealed in the demo. */
@@ -20,9 +23,9 @@ export const approvalsContract = {
   /** The cashiers who can take over a window. */
   cashiers: reads('cashier').output(z.array(approver)),
   /**
-   * Five wrong PINs in a row, at any tills, lock the PIN.
-   * @param about the id of the order that the step changes or creates; for a price change, the basket's id; for a
-   * waiting list, the event's
+   * Five wrong attempts in a row lock the PIN, even if they are made at different tills.
+   * @param about the id of the order that the step changes or creates. For a price change it is the basket's id, and for
+   * a waiting list it is the event's id
    */
   give: writes('cashier')
     .input(z.strictObject({ username: nameId, pin, for: z.enum(stepNames), about: id }))

@@ -15,7 +15,7 @@ describe('supervisor approval', () => {
     expect(takesApproval('exchange')).toBe(false)
     expect(takesApproval('exchange', { backMinor: 1 })).toBe(true)
     expect(takesApproval('exchange', { comps: 1 })).toBe(true)
-    // Cancelling the event was the approval.
+    // Cancelling the event already counts as approval.
     expect(takesApproval('paid-back', { backMinor: 95_00 })).toBe(false)
   })
 

@@ -11,9 +11,9 @@ import { returnedMinor } from '../orders/order-rules'
 type ApprovalRule = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
 
 /**
- * Every step that moves money or gives something away, by its audit action, and when it needs a supervisor's approval.
- * A step that is not listed cannot be written. The terminal checks this table before it carries out a step, and the
- * screens before they request one.
+ * Every step that moves money or gives something away, keyed by its audit action, with the rule for when it needs a
+ * supervisor's approval. A step that is not listed cannot be written. The terminal checks this table before it carries
+ * out a step, and the screens check it before they request one.
  */
 const approvalOf = {
   // A basket becomes an order, or a reserved order is paid.
@@ -42,13 +42,13 @@ const approvalOf = {
   /** The amount and method were approved when the refund became due. */
   'paid-back': 'other-way',
 
-  // These affect the cash expected in the drawer: rebooking cash as card lowers it.
+  // These steps affect the cash expected in the drawer. Correcting a payment from cash to card lowers that amount.
   'payment-corrected': 'late',
   'tendered-corrected': 'never',
   /** The drawer is opened to change a banknote, and the reason is recorded. */
   'drawer-opened': 'never',
 
-  // A card device's outcome. A charge that bought nothing goes back to the same card.
+  // These steps record a card device's outcome. A charge that bought nothing is refunded to the same card.
   'card-asked': 'never',
   'card-charged': 'never',
   'card-replaced': 'never',
@@ -70,7 +70,7 @@ const approvalOf = {
 export type StepName = keyof typeof approvalOf
 export const stepNames = Object.keys(approvalOf) as [StepName, ...StepName[]]
 
-/** The steps that a venue may let cashiers approve themselves when working alone. */
+/** The steps that a venue can allow cashiers to approve themselves when working alone. */
 export const stepsAlone = [
   'refund',
   'void',
@@ -82,9 +82,9 @@ export const stepsAlone = [
 /** The placeholder for the supervisor's username when a cashier proceeds alone. No user can have this name. */
 export const nobody = ' '
 
-/** The facts about a step that decide whether it needs an approval. */
+/** The facts that determine whether a step needs approval. */
 export interface ApprovalFacts {
-  /** Free tickets of a kind that others pay for. */
+  /** The number of free tickets of a type that other customers pay for. */
   comps?: number
   /** The amount refunded to the customer. */
   backMinor?: number
@@ -93,7 +93,6 @@ export interface ApprovalFacts {
   isOtherWay?: boolean
 }
 
-/** Whether `step` needs a supervisor's approval. */
 export function takesApproval(
   step: StepName,
   { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: ApprovalFacts = {},
@@ -114,7 +113,7 @@ export function takesApproval(
   }
 }
 
-/** Counts the comps that still need an approval; a repriced ticket already has one. */
+/** Counts the comps that still need approval. A repriced ticket has already been approved. */
 export function compsIn(lines: readonly Pick<TicketLine, 'isComp' | 'priceMinor' | 'repriced'>[]): number {
   return lines.filter(({ isComp, priceMinor, repriced }) => isComp && priceMinor === 0 && !repriced).length
 }
@@ -133,8 +132,8 @@ export function givenBetween(
 }
 
 /**
- * Whether a ticket at this price is a comp. A comp is free while other price types are not, and is not a price type that
- * is free to everyone eligible, such as a carer's or a small child's.
+ * Whether a ticket at this price is a comp, meaning that it is free while other price types are not. Price types that are
+ * free to everyone eligible, such as a carer's or a small child's, are not comps.
  * @param freeToAll names of the price types that are free to everyone eligible, from the settings
  */
 export function isComp(

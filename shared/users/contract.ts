@@ -18,7 +18,7 @@ export const userSummary = z.looseObject({
 })
 export type UserSummary = z.infer<typeof userSummary>
 
-/** The fields of a staff member that an admin may change. */
+/** The fields of a staff member's record that an admin can change. */
 export const staffRecord = z.strictObject({
   name: newUser.shape.name,
   role: role.exclude(['customer']),
@@ -27,7 +27,7 @@ export const staffRecord = z.strictObject({
 })
 export type StaffRecord = z.infer<typeof staffRecord>
 
-/** The people who may sign in. Responses never include a hash. */
+/** The people who can sign in. Responses never include a hash. */
 export const usersContract = {
   list: reads('admin').output(z.array(userSummary)),
   create: writes('admin')
@@ -35,8 +35,8 @@ export const usersContract = {
     .output(userSummary)
     .errors(refusing('USERNAME_TAKEN', 'ACCOUNT_DISABLED')),
   /**
-   * Changes the fields that differ between `seen` and `wanted`. A new password ends that user's sessions. On their own
-   * account admins can change only the name, so that one admin always remains.
+   * Changes the fields that differ between `seen` and `wanted`. A new password ends the user's sessions. Admins can
+   * change only the name on their own account, so that at least one admin always remains.
    */
   change: writes('admin')
     .input(

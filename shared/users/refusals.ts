@@ -14,7 +14,7 @@ export const accessRefusals = {
   ACCOUNT_DISABLED: { status: 403, data: none },
   /** The password belongs to a record that was merged into another customer. */
   ACCOUNT_MERGED: { status: 403, data: none },
-  /** The current password, which is asked for again before a change, is wrong. */
+  /** The user re-entered their current password to confirm a change, and it was wrong. */
   PASSWORD_WRONG: { status: 403, data: none },
   /** Admins cannot take away their own rights, so one admin always remains. */
   OWN_ACCOUNT: { status: 409, data: none },

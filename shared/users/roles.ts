@@ -5,8 +5,8 @@ export const role = z.enum(['customer', 'cashier', 'manager', 'admin'])
 export type Role = z.infer<typeof role>
 
 /**
- * Who may call a procedure. On staff pages, this is anyone, any signed-in user, or a user with at least this role.
- * `audience` is for kiosk pages, which may call nothing else.
+ * Who is allowed to call a procedure. For staff pages, this is anyone, any signed-in user, or a user with at least the
+ * given role. `audience` is for kiosk pages, which cannot call any other procedures.
  */
 export type RequiredRole = 'audience' | 'anyone' | 'signed-in' | Exclude<Role, 'customer'>
 

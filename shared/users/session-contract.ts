@@ -7,7 +7,7 @@ import { refusing } from '../contract/refusals'
 import { pin } from './pin'
 import { role } from './roles'
 
-/** An existing password, which may be shorter than today's minimum. */
+/** An existing password, which can be shorter than the current minimum length. */
 export const presentPassword = z.string().min(1).max(200)
 export const newPassword = z.string().min(8).max(200)
 
@@ -24,7 +24,7 @@ export const sessionUser = z.looseObject({
   name: z.string(),
   role,
   language: z.string().optional(),
-  /** The promoter whose events this customer may see. */
+  /** The promoter whose events this customer is allowed to see. */
   presenter: z.string().optional(),
 })
 export type SessionUser = z.infer<typeof sessionUser>
@@ -60,7 +60,7 @@ export const sessionContract = {
     .input(z.strictObject({ token: z.string().max(200) }))
     .output(session),
   signOut: reads('signed-in').output(z.looseObject({})),
-  /** The state of this page's session. Open to anyone, because its last item goes to a user who is signed out. */
+  /** The state of this page's session. Anyone can call this, because the final update is sent after the user is signed out. */
   standing: reads('anyone').output(eventIterator(status)),
   /** Changes the user's own password, and ends all their other sessions. */
   changePassword: writes('signed-in')

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { nothing, number, text } from '../base/action-fields'
 
-/** Each record's subject is the event. Entries are identified by turn, because a username may be derived from a real name. */
+/** Each record's subject is the event. Entries are identified by `turn`, because a username could reveal a real name. */
 const ofEntry = z.object({ turn: number })
 
 export const waitingActions = {

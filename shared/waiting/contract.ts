@@ -8,7 +8,7 @@ import { instant } from '../events/event'
 import { approval } from '../users/approvals-contract'
 import { callOutcome, offerMinutes, wished } from './entry'
 
-/** An offer is `to-call` until the mail server has accepted its email or a cashier has recorded a call. */
+/** An offer stays `to-call` until the mail server accepts the email or a cashier records a call. */
 const status = z.enum(['waiting', 'to-call', 'mailed', ...callOutcome.options, 'bought', 'lapsed'])
 export type WaitingStatus = z.infer<typeof status>
 
@@ -23,9 +23,9 @@ const waitingListRow = z.looseObject({
   /** The reservation made for this entry. */
   orderId: z.string().optional(),
   /**
-   * When that reservation was released, and its status at the time. `coming`: the customer had accepted but was late, and
-   * the places were needed. `declined`: the offer was ended early. `gave-back`: the customer had bought tickets but no
-   * longer has any.
+   * When the entry's reservation was released, and its status at the time. `coming`: the customer had accepted but was
+   * late, and the places were needed. `declined`: the offer was ended early. `gave-back`: the customer had bought tickets
+   * but no longer has any.
    */
   lapse: z
     .looseObject({
@@ -33,7 +33,7 @@ const waitingListRow = z.looseObject({
       why: z.enum(['to-call', 'mailed', ...callOutcome.options, 'declined', 'gave-back']),
     })
     .optional(),
-  /** Set while that reservation is open. */
+  /** Set while the entry's reservation is open. */
   offer: z
     .looseObject({
       until: instant.optional(),
@@ -65,7 +65,7 @@ const listFigures = z.looseObject({
   eventId: z.string(),
   waiting: z.number(),
   places: z.number(),
-  /** The time from which only people in the foyer get offers, and how many places they are waiting for. */
+  /** When offers become restricted to people in the foyer, and how many places those people are waiting for. */
   foyer: z.looseObject({ from: instant, places: z.number() }).optional(),
   offered: z.number(),
   toCall: z.number(),
@@ -89,7 +89,10 @@ export const waitingContract = {
   figures: reads('cashier').output(eventIterator(z.looseObject({ lists: z.array(listFigures) }))),
   list: reads('cashier').input(ofEvent).output(eventIterator(waitingList)).errors(refusing('NOT_FOUND')),
 
-  /** Adds a customer to the end of the list, even if an earlier offer to them has ended. `phone` overrides their saved number. */
+  /**
+   * Adds a customer to the end of the list, even if they had an earlier offer that has ended. `phone` overrides their
+   * saved number.
+   */
   enter: writes('cashier')
     .input(ofEntry.extend({ ...wished.shape, phone: phoneNumber.optional(), isHere: z.boolean().optional() }))
     .output(done)
@@ -115,8 +118,9 @@ export const waitingContract = {
   remove: writes('cashier').input(ofEntry).output(done).errors(cannotEdit),
 
   /**
-   * Lets this till bypass the list for one sale or a few minutes, during which no offers are made. The approval is
-   * `about` the event. `takeFrom` names a customer whose open offer is withdrawn. They keep their position in the queue.
+   * Lets this till bypass the list for one sale or for a few minutes. No offers are made during that time. The approval
+   * is `about` the event. `takeFrom` names a customer whose open offer is withdrawn but who keeps their position in the
+   * queue.
    */
   bypass: writesStep('list-bypassed')
     .input(ofEvent.extend({ operationId: id, takeFrom: nameId.optional(), approval: approval.optional() }))

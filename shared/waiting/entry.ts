@@ -3,7 +3,7 @@ import { id } from '../base/ids'
 
 export const placesAtMost = 20
 
-/** The places that a customer is waiting for. Without a ticket type, any will do. */
+/** The places that a customer is waiting for. If no ticket type is given, any type will do. */
 export const wished = z.object({
   count: z.number().int().min(1).max(placesAtMost),
   ticketType: id.optional(),

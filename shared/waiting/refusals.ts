@@ -3,7 +3,7 @@ import { z } from 'zod'
 const reason = z.enum([
   /** The customer is already waiting for this performance, or has an open offer. */
   'listed',
-  /** The customer has neither telephone nor email, and is not in the foyer. */
+  /** The customer has no telephone number or email address, and is not in the foyer. */
   'unreachable',
   /** No ticket on sale could ever satisfy the request. */
   'no-ticket',

@@ -5,7 +5,7 @@ const minuteMs = 60_000
 export const usualOfferMinutes = 120
 /** How long a customer in the foyer has to reach the counter. */
 export const foyerMinutes = 5
-/** How long a till may bypass the list. */
+/** How long a till is allowed to bypass the list. */
 export const bypassMinutes = 5
 
 type EventStartTimes = Pick<Event, 'start' | 'doors'>
@@ -17,7 +17,7 @@ export const doorsMs = ({ start, doors }: EventStartTimes): number =>
 /** Customers are not expected to respond to an offer between these local times. */
 const night = { from: '21:00', until: '09:00' }
 
-/** An offer that would expire overnight restarts in the morning, for no longer than the default duration. */
+/** An offer that would expire overnight starts again in the morning, and then lasts at most the default duration. */
 function pastTheNight(endMs: number, minutes: number, timeZone: string): number {
   const [day, time = ''] = localAt(endMs, timeZone).split('T')
   const thatMorningMs = instantAt(`${day}T${night.until}`, timeZone) ?? endMs
@@ -35,18 +35,18 @@ export function offerEnd(
   return new Date(Math.max(endMs, nowMs + foyerMinutes * minuteMs)).toISOString()
 }
 
-/** An accepted offer is overdue a quarter of an hour before the start, so that its places can still go to people in the foyer. */
+/** An accepted offer becomes overdue 15 minutes before the start, so that its places can still go to people in the foyer. */
 export const acceptedEndMs = ({ start }: EventStartTimes): number => Date.parse(start) - 15 * minuteMs
 
 /** A customer who confirms at the last minute still gets a few minutes. */
 export const comingEndMs = (event: EventStartTimes, nowMs: number): number =>
   Math.max(acceptedEndMs(event), nowMs + foyerMinutes * minuteMs)
 
-/** A customer who has accepted and is in the foyer has until the start to queue. */
+/** A customer who has accepted and is in the foyer can queue until the performance starts. */
 export const arrivedEndMs = ({ start }: EventStartTimes, nowMs: number): number =>
   Math.max(Date.parse(start), nowMs + foyerMinutes * minuteMs)
 
-/** If an acceptance is undone, the offer reverts to its original deadline, or gets a few minutes if that has passed. */
+/** If an acceptance is undone, the offer reverts to its original deadline. If that has passed, it gets a few more minutes. */
 export const unansweredEndMs = (offeredUntil: string, nowMs: number): number =>
   Math.max(Date.parse(offeredUntil), nowMs + foyerMinutes * minuteMs)
 

@@ -50,8 +50,8 @@ export function invoiceTo(form: InvoiceForm) {
 const dayMs = 86_400_000
 
 /**
- * The choices for an invoice's due date, the default first: in 14 days or, if the first show is sooner, the day before
- * it (today at the earliest). The choice before the show has no `days`.
+ * The choices for an invoice's due date. The first is the default: 14 days from now or, if the first show is sooner, the
+ * day before that show (today at the earliest). The day-before choice has no `days`.
  */
 export function dueChoices(starts: readonly string[], nowMs: number): { at: number; days?: number }[] {
   const showMs = Math.min(...starts.map(Date.parse))

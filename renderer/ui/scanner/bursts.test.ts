@@ -4,8 +4,8 @@ import { keysOf, type ScannerKey } from '#shared/testing/scanner'
 import { type BurstVerdict, createBursts, stalledStart } from './bursts'
 
 /**
- * Presses `keys`, each after the given gap. `typed` lists the keys that reach the screen, in order, and `scans` the codes
- * of each scan. Long pauses are reported, as the page's timer would report them.
+ * Presses `keys`, each after the given gap. In the result, `typed` lists the keys that reach the screen, in order, and
+ * `scans` lists the codes of each scan. Long pauses are reported just as the page's timer would report them.
  */
 function hear(keys: readonly ScannerKey[], gapsMs: readonly number[] | number) {
   const bursts = createBursts()
@@ -135,7 +135,7 @@ describe('a scanner', () => {
 describe('a person', () => {
   it('typing fifteen keys a second is never mistaken for a scanner, however even or uneven the rhythm', () => {
     const key = fc.constantFrom(...'0123456789.,AB')
-    // Fifteen a second on average, each up to 40 % early or late.
+    // Fifteen keys a second on average, each up to 40 % early or late.
     const gap = fc.integer({ min: 40, max: 94 })
     fc.assert(
       fc.property(fc.array(fc.tuple(key, gap), { minLength: 1, maxLength: 40 }), presses => {

@@ -4,15 +4,15 @@ import { roleOf, type Stroke } from './strokes'
 
 /** The maximum gap between a scanner's characters. A person rarely types this fast, and never for many keys in a row. */
 const longestGapMs = 40
-/** Once a scan has clearly begun, it may stall for this long, as wireless scanners do. */
+/** The longest stall allowed once a scan has clearly begun. Wireless scanners do stall. */
 export const longestStallMs = 200
 /** After this long, earlier keys are no longer treated as the start of a stalled code. */
 const pauseMs = 1_000
 /** The maximum mean gap in a scan. Scanners take up to 30 ms per character; typing fifteen keys a second takes 67 ms per key. */
 const longestMeanGapMs = 34
 /**
- * The minimum length of a code, with and without a final Enter or Tab. A person may hit a few keys together, but not
- * while reaching for Shift.
+ * The minimum length of a code, with and without a final Enter or Tab. Shifted codes can be shorter: a person may hit a
+ * few keys at once, but not while reaching for Shift.
  */
 const shortest = { ended: { plain: shortestScan, shifted: 3 }, open: { plain: 8, shifted: 4 } }
 
@@ -21,11 +21,14 @@ export interface ScannerBurst {
   codes: Stroke[][]
   /** Whether Enter or Tab followed a code. */
   isEnded: boolean
-  /** The last code with the keys shortly before it. If the scanner stalled, these are the whole code. */
+  /** The last code plus the keys that came shortly before it. If the scanner stalled, together they form the whole code. */
   withStalls?: Stroke[]
 }
 
-/** What a stalled scanner typed before its last burst. Only capitals distinguish it from a word or amount typed by a person. */
+/**
+ * The text that a stalled scanner sent before its last burst. Only capital letters distinguish it from a word or amount
+ * typed by a person.
+ */
 export function stalledStart({ codes, withStalls = [] }: ScannerBurst): string {
   const start = withStalls
     .slice(0, -(codes.at(-1)?.length ?? 0))
@@ -56,7 +59,7 @@ export function createBursts(): Bursts {
   let lastAt = Number.NEGATIVE_INFINITY
   /** The keys of the last burst that timed out. A busy computer may still deliver the rest of their code. */
   let timedOut: Stroke[] = []
-  /** The characters since the last pause or terminator, and those just before the last terminator. */
+  /** `run` holds the characters since the last pause or terminator. `endedRun` holds those just before the last terminator. */
   let run: Stroke[] = []
   let endedRun: Stroke[] = []
 
@@ -80,7 +83,7 @@ export function createBursts(): Bursts {
     if (role === 'character') run.push(stroke)
     else if (role === 'end' && run.length > 0) endedRun = run.splice(0)
     const isScanning = codes.length > 0 || isCode(open, shortest.ended)
-    // A space presses buttons, so it never begins a code.
+    // The space bar activates buttons, so a space never begins a code.
     if (role === 'character' && (stroke.key !== ' ' || open.length > 0)) open.push(stroke)
     else if (role === 'other' || !isScanning) return false
     else if (role === 'end' && open.length > 0) codes.push(open.splice(0))

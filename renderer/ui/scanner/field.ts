@@ -19,7 +19,7 @@ export function remember(field: ScanTargetField): () => void {
 
 /** Sets a field's value as if the user had typed it. */
 export function setValue(field: ScanTargetField, value: string) {
-  // Uses the prototype's setter: React's own would record the value as known, and skip `onChange`.
+  // Use the prototype's setter, because React's setter would record the value as already seen and skip `onChange`.
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(field), 'value')?.set?.call(field, value)
   field.dispatchEvent(new Event(field instanceof HTMLSelectElement ? 'change' : 'input', { bubbles: true }))
 }

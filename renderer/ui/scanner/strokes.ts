@@ -9,7 +9,7 @@ export type Stroke = Pick<
   'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'altKey' | 'metaKey' | 'repeat' | 'timeStamp'
 >
 
-/** What each position types on a US keyboard: alone, and with Shift. */
+/** The characters that each key position types on a US keyboard, without and with Shift. */
 const usKeys: Record<string, string | undefined> = {
   ...Object.fromEntries(
     [...'abcdefghijklmnopqrstuvwxyz'].map(a => [`Key${a.toUpperCase()}`, a + a.toUpperCase()]),
@@ -60,11 +60,15 @@ const ways = {
   },
   /** The factory default, a US layout. */
   us: (stroke: Stroke): string => usKeys[stroke.code]?.[Number(stroke.shiftKey)] ?? ways.layout(stroke),
-  /** The computer's layout with Caps Lock on, where that also shifts the digit row, as on German and French Windows. */
+  /**
+   * The computer's layout with Caps Lock on, for systems where Caps Lock also shifts the digit row, such as German and
+   * French Windows.
+   */
   locked: (stroke: Stroke): string => {
     const digit = /^Digit(\d)$/.exec(stroke.code)?.[1]
     if (digit === undefined || stroke.altKey) return ways.layout(stroke)
-    // A key that produced its digit was meant as its symbol. Codes use only these two symbols from the French digit row.
+    // If the key produced a digit, the scanner meant its symbol. Codes use only these two symbols from the French digit
+    // row.
     return (stroke.key === digit && { 6: '-', 8: '_' }[digit]) || digit
   },
 }
@@ -76,7 +80,7 @@ export interface DecodedScan {
   text: string
 }
 
-/** The kind of barcode, which a scanner may send first (ISO/IEC 15424): `]Q1` for QR, `]C0` for Code 128, `]E0` for EAN. */
+/** The barcode type prefix that some scanners send (ISO/IEC 15424): `]Q1` for QR, `]C0` for Code 128, `]E0` for EAN. */
 const symbology = /^\][a-z][\da-z]/i
 
 /** All distinct readings of the scanned keys, with `likely` first. */

@@ -13,7 +13,7 @@ type IsScanIn = (field: ScanTargetField, scan: ScannerBurst) => boolean
  * person are passed on a moment later, in order. In a field, characters appear immediately and are removed if they were a
  * scan.
  * @param isScanIn decides whether fast input in a field is a scan when no Enter or Tab follows, since password managers
- * type as fast as scanners. In a field with `data-keeps-fast-keys`, it decides for all fast input
+ * type as fast as scanners. In a field with `data-keeps-fast-keys`, it is consulted for all fast input.
  * @param options.atOnce end a scan at its Enter or Tab, without waiting for another code
  */
 export function useScans(isScanIn: IsScanIn, onScan: OnScan, { atOnce = false } = {}): void {
@@ -76,8 +76,8 @@ function listen(isScanIn: IsScanIn, onScan: OnScan, atOnce: boolean): () => void
       return true
     }
     const goesOn = waiting.field !== undefined && role === 'character'
-    // A busy computer delivers keys late. A key that was passed through delays nothing, so wait longer and let the next
-    // key's timestamp decide.
+    // A busy computer delivers keys late. If this key was passed through, waiting costs nothing, so wait longer and
+    // decide from the next key's timestamp.
     const waitMs = goesOn ? longestStallMs : bursts.patienceMs()
     clearTimeout(timer)
     timer = setTimeout(() => settle(bursts.quiet()), waitMs + 5)

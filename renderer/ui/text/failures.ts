@@ -13,7 +13,7 @@ export function failureSentence(failure: unknown): Sentence {
   return failure.sent ? failureText.brokeAfterSending : failureText.notConnected
 }
 
-/** What happened and what to do next, for a refusal. */
+/** The message for a refusal: what happened and what to do next. */
 export function refusalSentence(refusal: Refusal): Sentence {
   const wording = refusalText[refusal.code] as (data: unknown) => Sentence
   const sentence = wording(inOwnWords(withDate(refusal.data)))
@@ -23,7 +23,7 @@ export function refusalSentence(refusal: Refusal): Sentence {
 
 let timeZone: string | undefined
 
-/** Sets the time zone in which refusals show a performance's start. */
+/** Sets the time zone used for performance start times in refusal messages. */
 export function setRefusalTimeZone(ofVenue: string | undefined): void {
   timeZone = ofVenue
 }
@@ -47,8 +47,8 @@ function inOwnWords(data: unknown, field = ''): unknown {
 }
 
 /**
- * Explains why the outcome of an unanswered call could not be checked, if the user has to step in. Undefined if it is
- * enough to wait for the connection, the cluster or a sign-in.
+ * Explains why the outcome of an unanswered call could not be checked, when the user needs to act. Returns undefined if
+ * the user only has to wait for the connection, the cluster or a sign-in.
  */
 export function whyUnanswered(failure: unknown): string | undefined {
   const waits = ['OUTCOME_UNKNOWN', 'NO_QUORUM', 'STARTING', 'NOT_SIGNED_IN', 'EDITED_MEANWHILE'] as const

@@ -35,8 +35,8 @@ export const adviceOn = (about: About, left: LeftOver | undefined): string =>
   stepsAfterDone(about, left).filter(Boolean).join(' ')
 
 /**
- * The money moved but was never recorded. It must either be recorded without moving it again, or moved back without
- * recording it.
+ * The money changed hands but was never recorded. Staff must either record it without repeating the payment, or reverse
+ * the payment without recording it.
  */
 function stepsAfterDone({ exists, currency }: About, left: LeftOver | undefined) {
   const { money = [], askedMinor } = left ?? {}

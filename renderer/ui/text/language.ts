@@ -51,7 +51,7 @@ export async function speak(wanted: Language): Promise<void> {
   document.documentElement.lang = language
 }
 
-/** Reloads the page in another language. Session and basket survive a reload. */
+/** Reloads the page in another language. The session and the basket survive the reload. */
 export function showIn(wanted: Language): void {
   sessionStorage.setItem(storageName, wanted)
   // Defer the reload: a user who has just signed in may be about to navigate, and the reload must land on the new screen.

@@ -5,7 +5,7 @@ import { type ConnectionProblem, stepOfProblem } from '#shared/tills/connection-
 import { inPageLanguage } from './language'
 import { withLocalNetwork } from './till-system'
 
-/** All the groups. The exports below are shortcuts to the same text. */
+/** All the text groups. The exports below are shortcuts to the same text. */
 export const laterText = inPageLanguage(english)
 
 export const {
@@ -75,7 +75,7 @@ export const {
   importsText,
 } = laterText
 
-/** The step of a connection test that failed, what is wrong, and what to do. */
+/** Describes a failed connection test: which step failed, what is wrong and what to do. */
 export function explain({ code, detail }: ConnectionProblem) {
   const { what, next } = connectionText.problems[code]
   return {
@@ -85,7 +85,7 @@ export function explain({ code, detail }: ConnectionProblem) {
   }
 }
 
-/** What the figure under a heading means; undefined if the heading needs no explanation. */
+/** Explains the figure under a heading. Returns undefined if the heading needs no explanation. */
 export function meaningOf(title: string): string | undefined {
   const { headings, meanings } = booksText
   return Object.entries(meanings).find(

@@ -13,7 +13,7 @@ export function named(stored: string): string {
   const { placeText } = catalogue
   const seat = seatOf(stored)
   if (seat) return placeText.inRow(seat.row, seat.seat, 1)
-  // Lists of places put the area or the event before the label.
+  // In a list of places, the label is preceded by the area or the event.
   const [, before, letter, row = '', label = ''] = /^(.+), (r)ow (.+), seat (.+)$/i.exec(stored) ?? []
   if (before === undefined) return ownWord(stored)
   return letter === 'r'

@@ -28,7 +28,7 @@ const operations: Operations = {
   ...entryOperations,
 }
 
-/** The same operations under the paths of E-Ticket and of the reservation system. Ids move into the query or body. */
+/** The same operations under the paths used by E-Ticket and the reservation system. Ids move into the query or body. */
 const otherNames: Record<string, [OperationName, ApiRoute]> = {
   userGet: ['getCustomer', 'GET /user'],
   userPost: ['createCustomer', 'POST /user'],

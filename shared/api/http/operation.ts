@@ -4,7 +4,7 @@ import { instant } from '../../events/event'
 import type { ApiTask } from '../api-keys'
 
 export interface OperationMeta {
-  /** The tasks whose keys may call it. */
+  /** The tasks whose keys are allowed to call this operation. */
   tasks: readonly ApiTask[]
 }
 
@@ -25,10 +25,10 @@ export const operation = (address: ApiRoute, tasks: readonly ApiTask[], summary:
 
 export const nothing = z.object({})
 
-/** A whole number in a URL, where it arrives as text. */
+/** A whole number that arrives as text in a URL. */
 export const numberInQuery = (least: number, most: number) => z.coerce.number().int().min(least).max(most)
 
-/** An instant as a client may send it, with any offset. The services receive it in UTC. */
+/** An instant sent by a client, with any UTC offset. The services receive it in UTC. */
 export const givenInstant = z.iso
   .datetime({
     offset: true,

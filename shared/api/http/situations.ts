@@ -3,7 +3,7 @@ import type { Sentence } from '../../languages/sentence'
 const payWhatIsDue =
   'Fetch the order, and record each refund that is due and yours to pay with POST /orders/{orderId}/refunds.'
 
-/** Clients rely on the error code. When that is not specific enough, `situation` in the error's details names one of these. */
+/** Clients rely on the error code. If the code is not specific enough, the error's details include one of these as `situation`. */
 export const situations = {
   'held-event-cancelled': {
     what: 'The hold has ended, and one of its events is cancelled.',

@@ -15,7 +15,7 @@ export type DocumentSubject =
 export interface DocumentTexts
   extends Pick<Catalogue, 'drawerPaperText' | 'paperNumbersText' | 'methodWords' | 'format'> {
   timeZone: string
-  /** The names of the staff, by username. */
+  /** Staff names, keyed by username. */
   people: Readonly<Record<string, string>>
   /** The venue's display name for an event or a price. */
   named(stored: string): string

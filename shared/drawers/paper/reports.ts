@@ -17,7 +17,7 @@ import {
 } from './sales'
 import { type DrawerDocumentWriter, fact, section, writerOf } from './writer'
 
-/** Each card terminal's end of day, with the till's total next to the terminal's. */
+/** The end-of-day section for each card terminal, showing the till's total next to the terminal's total. */
 const cardDaySections = (days: readonly CardDay[], words: DocumentTexts): DocumentSection[] =>
   days.flatMap(({ terminalId, deviceId, at, currency, tillMinor, totalMinor, count }, n) => {
     const { text, format, time, amount, total } = writerOf(words, currency)
@@ -168,5 +168,8 @@ function numberLines(
   ]
 }
 
-/** The start of the report's hash, which seals its sales and all reports before it: `3F9A-07C2-B1D4-66E0`. */
+/**
+ * The first characters of the report's hash, such as `3F9A-07C2-B1D4-66E0`. The hash seals the report's sales and all
+ * earlier reports.
+ */
 const checkCodeOf = ({ hash }: Closing) => hash.slice(0, 16).toUpperCase().match(/.{4}/g)?.join('-')

@@ -25,7 +25,7 @@ export function moneySections(
   return [...ways, ...section(text.nets, nets)]
 }
 
-/** Items of note besides the totals, such as voids and invoices. */
+/** Noteworthy items other than the totals, such as voids and invoices. */
 export const noticedSections = (
   { voids, invoices }: ShiftReportSection,
   { text, tally }: DrawerDocumentWriter,
@@ -35,7 +35,10 @@ export const noticedSections = (
     ...tally(text.invoices, invoices ? [invoices] : []),
   ])
 
-/** The breakdown of sales. It adds up to payments less refunds, including gift cards and agencies, which move no money. */
+/**
+ * The breakdown of sales. It adds up to payments minus refunds. This includes gift card and agency payments, although
+ * they move no money.
+ */
 export function salesSections(figures: ShiftReportSection, writer: DrawerDocumentWriter): DocumentSection[] {
   const { text, money, tally, total, ifAny } = writer
   const { tickets, goods, feesMinor, discountsMinor, heldMinor } = figures

@@ -8,7 +8,7 @@ import { usualStep } from './geometry'
 import { nextRowLabels } from './labels'
 import { boxOf, type PlanEditResult, type PlanSelection, pictureId, selectionOf } from './selection'
 
-/** `name`, or `name 2`, `name 3`… if one of `others` has it. */
+/** Returns `name` or, if it is already used in `others`, `name 2`, `name 3` and so on. */
 export function freeName(others: readonly { name: string }[], name: string): string {
   const taken = new Set(others.map(other => folded(other.name)))
   const stem = name.replace(/ \d+$/, '').slice(0, 50)
@@ -89,8 +89,8 @@ export function movedToSection(plan: HallPlan, selection: PlanSelection, to: Pla
 }
 
 /**
- * Duplicates the selection. A whole section is copied to a new section beside it, and a table is also placed beside its
- * original. Rows are copied behind the originals, with the next unused labels.
+ * Duplicates the selection. A whole section is copied to a new section beside the original. A copied table is also placed
+ * beside the original. Copied rows go behind the originals and get the next unused labels.
  */
 export function duplicated(plan: HallPlan, selection: PlanSelection): PlanEditResult {
   const nextId = newSeatIds()

@@ -42,7 +42,7 @@ export function moved(plan: HallPlan, selection: PlanSelection, by: Point): Hall
   return transformed(plan, selection, point => plus(point, step))
 }
 
-/** Rotates the selection clockwise around its centroid, so that rotating back restores it. */
+/** Rotates the selection clockwise. The pivot is the centroid, so that rotating back restores the original position. */
 export function turned(plan: HallPlan, selection: PlanSelection, degrees: number): HallPlan {
   const seats = selectedSeats(plan, selection)
   const centre =

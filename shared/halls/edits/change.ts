@@ -46,7 +46,7 @@ export const withMovedSeats = (plan: HallPlan, moved: ReadonlyMap<string, PlanSe
     return { ...row, seats: staying.length === 0 ? moving : moving.reduce(inserted, staying) }
   })
 
-/** Inserts a seat at the position that gives the shortest path along the row. */
+/** Inserts a seat into the list at the position that gives the shortest path along the row. */
 export function inserted(seats: readonly PlanSeat[], seat: PlanSeat): PlanSeat[] {
   const detourAt = (place: number) => {
     const [before, after] = [seats[place - 1], seats[place]]
@@ -67,7 +67,7 @@ export function patched<T extends object>(thing: T, fields: { [Key in keyof T]?:
   ) as T
 }
 
-/** Removes empty rows, and links to seats that are not in the section or are no longer wheelchair spaces. */
+/** Removes empty rows. Also removes links to seats that are not in the section or are no longer wheelchair spaces. */
 export function tidied(section: PlanSection): PlanSection {
   const rows = section.rows.filter(row => row.seats.length > 0)
   if (!rows.some(row => row.seats.some(seat => seat.companionOf || seat.insteadOf)))

@@ -11,8 +11,9 @@ import {
 } from './selection'
 
 /**
- * Resolves a search: `F`, `A-E`, `F 12`, `F12`, `F 1-4`, a section name alone or before any of these, or a shape name.
- * Separate multiple terms with commas. Without a section name, uses the first section that has the rows.
+ * Resolves a search. A term can be a shape name, a section name, or rows and seats (`F`, `A-E`, `F 12`, `F12`, `F 1-4`),
+ * optionally preceded by a section name. Terms are separated by commas. Without a section name, the first section that
+ * has the rows is used.
  */
 export function find(plan: HallPlan, typed: string): PlanSelection {
   let sections = plan.sections

@@ -54,7 +54,7 @@ export function runsBackwards(first: Point, last: Point): boolean {
   return Math.abs(across) > Math.abs(down) / 100 ? across < 0 : down < 0
 }
 
-/** In seat widths: from seat to seat, from row to row, and between the two seats beside an aisle. */
+/** The default spacing in seat widths: between seats, between rows, and across an aisle. */
 export const usualStep = { seat: 1.05, row: 1.3, aisle: 2.35 }
 
 export const plus = (a: Point, b: Point, times = 1): Point => ({ x: a.x + b.x * times, y: a.y + b.y * times })
@@ -67,7 +67,7 @@ export function heading(a: Point, b: Point): Point {
   return length === 0 ? { x: 1, y: 0 } : plus(origin, minus(b, a), 1 / length)
 }
 
-/** A quarter turn clockwise: for a row that runs to the right, the direction away from the stage. */
+/** Rotates a direction a quarter turn clockwise. For a row that runs to the right, the result points away from the stage. */
 export const behind = ({ x, y }: Point): Point => ({ x: -y, y: x })
 
 /** The largest coordinate of a plan. */

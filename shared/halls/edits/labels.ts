@@ -58,7 +58,7 @@ export function nextRowLabels(
     .slice(0, count)
 }
 
-/** A label for a new seat beside `neighbour`. Continues the numbering there if that number is unused. */
+/** A label for a new seat beside `neighbour`. Uses the next number in the neighbour's sequence, if that number is free. */
 export function nextSeatLabel({ seats }: PlanRow, neighbour: PlanSeat): string {
   const at = seats.indexOf(neighbour)
   const before = at === 0 ? seats[1] : seats[at - 1]

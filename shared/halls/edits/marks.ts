@@ -33,7 +33,7 @@ const companionReach = 3
  */
 export function paired(plan: HallPlan, selection: PlanSelection): HallPlan {
   const selected = selectedSeats(plan, selection)
-  // A seat that a wheelchair space replaces is never sold together with it, so it cannot be the companion seat.
+  // A wheelchair space is never sold together with a seat that it replaces, so that seat cannot be its companion seat.
   const replaced = new Set(selected.flatMap(({ seat }) => seat.insteadOf ?? []))
   const seats = selected.filter(({ seat }) => !replaced.has(seat.seatId))
   const changed = new Map<string, PlanSeat>()
@@ -81,7 +81,7 @@ export function canBeReplaced(seats: readonly FoundSeat[]): boolean {
 /**
  * Adds a wheelchair space that replaces the selected seats. The ordinary seat beside them is unchanged, but is selected
  * along with the new space so that the two can be paired.
- * @param labelOf derives the space's label from the first seat's
+ * @param labelOf derives the space's label from the first seat's label
  */
 export function withPlaceInstead(
   plan: HallPlan,
@@ -129,7 +129,7 @@ export const withZone = (
   zones: plan.zones.map(zone => (zone.zoneId === zoneId ? { ...zone, ...fields } : zone)),
 })
 
-/** Removes a price zone. Its seats are left without one. */
+/** Removes a price zone. Its seats are left without a zone. */
 export function withoutZone(plan: HallPlan, zoneId: string): HallPlan {
   const unpainted = marked(
     plan,

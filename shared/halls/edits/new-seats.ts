@@ -40,7 +40,7 @@ export interface NewSeatLayout {
 
 const series = (count: number) => Array.from({ length: count }, (_, n) => n)
 
-/** Rows centred on `middle`. @param curve the angle that the front row spans, in degrees */
+/** Creates a block of rows centred on `middle`. @param curve the angle that the front row spans, in degrees */
 export function blockAt(
   middle: Point,
   { rows, seats, curve }: { rows: number; seats: number; curve: number },
@@ -100,7 +100,7 @@ export function seatNear(plan: HallPlan, points: readonly Point[], reach: number
 }
 
 export interface SeatingOptions extends Lettering {
-  /** The section that gets the seats, or the name of a new one. */
+  /** The section to add the seats to, or the name of a new section. */
   section: PlanSection | string
   zone: string | undefined
   numbering: Numbering
@@ -133,10 +133,10 @@ export function withSeating(
 const newSeat = (seatId: string, label: string, zone: string | undefined, at: Point): PlanSeat =>
   placedAt({ seatId, label, kind: 'seat' as const, ...(zone && { zone }) }, at)
 
-/** A new seat joins a row that is within half the row spacing and has a seat within `along`. */
+/** A new seat joins a row if it is within half the row spacing of that row, and within `along` of one of its seats. */
 const joins = { along: 3, aside: usualStep.row / 2 }
 
-/** The row that a seat at `point` would join, and the point moved into line with that row. */
+/** The row that a seat at `point` would join, and the seat's position once it is aligned with that row. */
 export function inLineWithRow(plan: HallPlan, point: Point): { beside: FoundSeat; at: Point } | undefined {
   const beside = seatNear(plan, [point], joins.along)
   if (!beside) return undefined
@@ -151,7 +151,7 @@ export function inLineWithRow(plan: HallPlan, point: Point): { beside: FoundSeat
   return { beside, at: plus(seat, along, (ahead < 0 ? -steps : steps) * usualStep.seat) }
 }
 
-/** Shifts new rows by less than a seat, onto the stage's axis or into line with a row nearby. */
+/** Shifts new rows by less than a seat width, to align them with the stage's axis or a nearby row. */
 export function inLineWithRows(plan: HallPlan, { rows }: NewSeatLayout): NewSeatLayout {
   const [front = []] = rows
   const own = front[front.length >> 1] ?? origin

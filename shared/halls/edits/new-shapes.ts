@@ -56,7 +56,7 @@ export function nextDoorLabel({ fixtures }: HallPlan, labelOf: (number: string) 
 
 export type LineSegment = readonly [from: Point, to: Point]
 
-/** The line across all rows of a section, through the gap beside a seat on the side of `point`. */
+/** A line across all rows of a section. It passes through the gap next to the seat, on the side where `point` is. */
 export function lineThrough({ section, row, seat }: FoundSeat, point: Point): LineSegment {
   const place = row.seats.indexOf(seat)
   const [other = seat] = [row.seats[place + 1], row.seats[place - 1]]
@@ -82,7 +82,7 @@ export function withAisle(plan: HallPlan, line: LineSegment): PlanEditResult {
     if (!a || !b || distance(a, b) >= usualStep.aisle) return row
     const along = heading(a, b)
     const crossing = plus(a, minus(b, a), sideOf(line, a) / (sideOf(line, a) - sideOf(line, b)))
-    // Move each side to half an aisle's width from the line, so that the aisle has straight edges.
+    // Move the seats on each side to half an aisle's width from the line, so that the aisle has straight edges.
     const shiftOf = (seat: Point, side: number) =>
       side * Math.max(0, usualStep.aisle / 2 - distance(seat, crossing))
     const seats = row.seats.map((seat, n) =>

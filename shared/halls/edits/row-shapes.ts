@@ -13,7 +13,7 @@ interface RowGeometry {
   middle: Point
   /** The direction from the left end to the right end. */
   along: Point
-  /** How far the run lies behind the first one of its section. */
+  /** How far these seats lie behind the first selected row of their section. */
   depth: number
 }
 
@@ -93,13 +93,13 @@ export function shapeOf(plan: HallPlan, selection: PlanSelection): RowShape {
 const stepsOf = <T>(all: readonly T[], step: (a: T, b: T) => number): number[] =>
   all.slice(1).map((one, n) => step(all[n] ?? one, one))
 
-/** The lower median, which aisles do not affect. Overlapping items are ignored. */
+/** Uses the lower median, so that aisles do not affect the result. Overlapping items are ignored. */
 function usualOf(steps: readonly number[]): number | undefined {
   const sorted = steps.filter(step => step > 0.1).sort((a, b) => a - b)
   return sorted[(sorted.length - 1) >> 1]
 }
 
-/** The angle between an arc's chord and the line from one end to its midpoint is a quarter of the arc's angle. */
+/** At one end of an arc, the angle between the chord and the line to the arc's midpoint is a quarter of the arc's angle. */
 function curveOf({
   seats: [first = origin],
   middle,
@@ -112,12 +112,13 @@ function curveOf({
 /** The maximum curve of a row, in degrees. */
 export const curveAtMost = 270
 
-/** Bends the selected rows of each section into arcs around one centre. At 0 they are straight. */
+/** Bends the selected rows of each section into concentric arcs. At 0 degrees the rows are straight. */
 export function curved(plan: HallPlan, selection: PlanSelection, degrees: number): HallPlan {
   const angle = (Math.min(curveAtMost, Math.max(-curveAtMost, degrees)) * Math.PI) / 180
   const arcs = runsOf(plan, selection).flatMap(all => {
     const runs = all.filter(run => run.seats.length > 2 && run.length > 0)
-    // The innermost arc spans the angle: the front row, or the back row if the rows bend away from the stage.
+    // The angle applies to the innermost arc. That is the front row, or the back row if the rows bend away from the
+    // stage.
     const inner = angle >= 0 ? runs[0] : runs.at(-1)
     return inner ? runs.map(run => ({ ...run, radius: inner.length / angle + run.depth - inner.depth })) : []
   })

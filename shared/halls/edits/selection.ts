@@ -148,7 +148,10 @@ export function between(from: FoundSeat, to: FoundSeat): PlanSelection {
   )
 }
 
-/** The index in `seats` that corresponds to a seat in another row: the same end, or otherwise the nearest seat. */
+/**
+ * The index in `seats` that corresponds to a seat in another row. An end seat maps to the same end, and any other seat
+ * maps to the nearest one.
+ */
 function placeLike({ row, seat }: FoundSeat, seats: readonly PlanSeat[]): number {
   const isAtEnd = row.seats.length > 1 && (seat === row.seats[0] || seat === row.seats.at(-1))
   const far = seats.map((other, n) =>

@@ -36,7 +36,7 @@ export interface PlanDraft {
   standing: { name: string; capacity: number; points: Point[] }[]
   /** The zones that the file declares, if its format lists them. */
   zones?: { name: string; colour?: string | undefined }[]
-  /** Section ids by name, for a file that we exported. */
+  /** Section ids keyed by name, for a file that we exported. */
   areaIds?: Map<string, string>
 }
 

@@ -5,7 +5,10 @@ import { id } from '../../base/ids'
 declare function btoa(bytes: string): string
 declare function atob(text: string): string
 
-/** Marks a seat id that wraps another program's id in base64, because it contains characters that our ids do not allow. */
+/**
+ * The prefix for a seat id that holds another program's id in base64. It is used when that id has characters that our ids
+ * do not allow.
+ */
 const wrapped = '_.'
 
 /** The seat id for another program's id. @returns undefined if that id is empty or longer than 88 bytes */

@@ -28,7 +28,7 @@ const numberings: Record<PlanAnswerTo<'numbering'>, Numbering> = {
   'odd-right': { scheme: 'odd-right' },
 }
 
-/** Labels each row's seats, which must be ordered from left to right, `pitch` apart. */
+/** Labels each row's seats. The seats must be ordered from left to right and spaced `pitch` apart. */
 export function numberSeats(rows: readonly RowToLabel[], pitch: number, reading: Reading): void {
   const names = rows.flatMap(([seat]) => (seat ? reading.rowName(seat) : []))
   const numbering = numberings[reading.ask('numbering', names)]
@@ -40,7 +40,7 @@ export function numberSeats(rows: readonly RowToLabel[], pitch: number, reading:
   }
 }
 
-/** With more colours than this, they are treated as decoration. */
+/** If a drawing has more colours than this, they are treated as decoration. */
 const coloursAtMost = 20
 
 /**

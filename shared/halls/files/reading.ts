@@ -37,13 +37,13 @@ export const answersTo = {
 export type PlanQuestionId = keyof typeof answersTo
 export type PlanAnswerTo<Id extends PlanQuestionId> = (typeof answersTo)[Id][number]
 
-/** The user's answers, keyed by `keyOf` of each question. Invalid answers are ignored. */
+/** The user's answers, keyed by each question's `keyOf`. Invalid answers are ignored. */
 export type PlanAnswers = Partial<Record<string, string>>
 
 /** One question covers all affected items in the file. */
 export interface PlanQuestion {
   id: PlanQuestionId
-  /** The value in question, for questions asked once per value. */
+  /** The value being asked about, for questions that are asked once per value. */
   about?: string | undefined
   /** The answer used to build the plan. */
   answer: string
@@ -71,7 +71,10 @@ export type PlanRejectionReason =
   | 'sheet'
   | 'left-out'
 
-/** Something in the file that is not in the plan. `left-out` results from an answer; the other reasons are errors in the file. */
+/**
+ * Something in the file that was not included in the plan. `left-out` results from the user's answer; the other reasons
+ * are errors in the file.
+ */
 export interface Rejection {
   reason: PlanRejectionReason
   /** The text that could not be read, or the seat. */
@@ -83,7 +86,7 @@ export interface Rejection {
 export interface DefaultPlanNames {
   section: string
   zone: string
-  /** Followed by a number, for the zone of each colour. */
+  /** The name prefix for zones created from colours. A number is appended. */
   category: string
   stage: string
   colours: Record<ColourName, string>

@@ -20,7 +20,7 @@ export interface PlanImportPreview {
 export interface PlanPreviewOptions {
   names: DefaultPlanNames
   answers?: PlanAnswers
-  /** The plan that the file replaces. Its seats, sections and zones keep their ids. */
+  /** The plan that the file replaces. The ids of its seats, sections and zones are preserved. */
   before?: HallPlan
 }
 
@@ -36,7 +36,7 @@ export function trialOf(
   return { plan, seats, questions: reading.questions, rejected }
 }
 
-/** The rejections that may be seats unintentionally missing from the plan. */
+/** The rejections that may have left seats out of the plan unintentionally. */
 export const faultsOf = ({ rejected }: PlanImportPreview): Rejection[] =>
   rejected.filter(({ reason }) => reason !== 'left-out' && reason !== 'sheet')
 

@@ -14,11 +14,11 @@ export const isSumWord = (text: string): boolean =>
 
 export const isBoxName = (text: string): boolean => /\bbox(es)?\b|logen?\b/.test(folded(text))
 
-/** `Row 3` and `Reihe 3` are row `3`. @returns undefined for other texts */
+/** Extracts the label `3` from `Row 3` or `Reihe 3`. @returns undefined for any other text */
 export const rowNamedBy = (text: string): string | undefined =>
   /^(?:row|reihe)[\s_.:-]*([a-z]{1,2}|\d{1,3}[a-z]?)$/i.exec(text)?.[1]
 
-/** The name of a companion seat often mentions the wheelchair, so it is checked first. */
+/** Companion seats are checked first, because their names often mention a wheelchair. */
 const kindWords: [PlanSeat['kind'], RegExp][] = [
   ['companion', /companion|carer|begleit/],
   ['wheelchair', /wheelchair|rollstuhl|\brolli/],

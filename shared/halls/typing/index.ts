@@ -21,7 +21,7 @@ import type { Vocabulary } from './rules'
 /** Missing seats within this distance, in seat widths, belong to the same obstacle. A desk may span an aisle. */
 const reach: Record<HallObstacle, number> = { pillar: 1.6, desk: 2.5 }
 
-/** Removes the missing seats from laid-out rows, and outlines the obstacles in their place. */
+/** Removes the missing seats from rows that have been laid out, and outlines the obstacles that replace them. */
 function withoutMissing(rows: readonly PlanRow[], missing: TypedSection['missing']) {
   const obstacles = (['pillar', 'desk'] as const).flatMap(obstacle => {
     const left = new Set(
@@ -149,7 +149,7 @@ function drawnInto(before: HallPlan, typed: TypedHall, names: Record<HallObstacl
         laid.map(row => ({ ...row, seats: row.seats.map(seat => placed(seat, seat.x + x, seat.y + y)) })),
         missing,
       )
-      // The ids include the section, so that retyping it also replaces its pillars.
+      // Fixture ids include the section's id, so that retyping a section also replaces its pillars.
       const prefix = `${(namesake?.areaId ?? areaId).slice(-100)}.typed.`
       plan.fixtures = [
         ...plan.fixtures.filter(({ fixtureId }) => !fixtureId.startsWith(prefix)),

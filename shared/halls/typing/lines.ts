@@ -10,7 +10,7 @@ export interface TypedPlanLine extends ParsedRowDetails {
   standing?: number
   /** The line gives a number of seats, as in `4 chairs`, rather than specific seats. */
   isCount?: boolean
-  /** Words whose number may be either a count or part of a name or seat: `2 wheelchairs`, `Level 1 200 standing`. */
+  /** Words whose number could be a count or could belong to a name or seat: `2 wheelchairs`, `Level 1 200 standing`. */
   mayBeCount?: string
   /** The line refers to several items, as with `Boxes 1-2:` or `each`. */
   isSeveral?: boolean
@@ -63,7 +63,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
   )
   const startsWithRule = (text: string) =>
     onlySeats.test(text) || rules.slice(0, opening.length).some(([pattern]) => pattern.test(text))
-  /** `A 1-20` and `AA-DD` begin with rows. `Pit` and `Box 1` are names, because a row has one letter or a doubled one. */
+  /** `A 1-20` and `AA-DD` begin with rows. `Pit` and `Box 1` are names, because a row label is a single or doubled letter. */
   const startsWithRows = (text: string) => {
     const [all = '', first = '', last] = rows.exec(text) ?? []
     return (
@@ -84,7 +84,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
       const [heading = '', ...between] = name.split(':')
       const digits = before ?? behind ?? ''
       Object.assign(line, { heading: heading.trim(), standing: Number(digits.replace(/\D/g, '')) })
-      // `Level 1 200 standing`
+      // The number may be a count or part of the name, as in `Level 1 200 standing`.
       if (behind && name && /^\d+\s/.test(digits) && !area.includes(':')) line.mayBeCount = digits
       return `${between.join(':')}, ${text.slice(area.length)}`
     }
@@ -139,7 +139,7 @@ export function lineReader(vocabularies: readonly Vocabulary[]): (text: string) 
 
 const fromNextWord = (text: string) => text.replace(/^[\s,;:.()]+/, '')
 
-/** Lists accumulate. Anything else may be repeated, as in "odd left, even right", but not contradicted. */
+/** Lists accumulate. Other details can be repeated, as in "odd left, even right", but not contradicted. */
 function add(line: TypedPlanLine, said: ParsedRowDetails, phrase: string): void {
   for (const topic of Object.keys(said) as RowDetailName[]) {
     const [before, value] = [line[topic], said[topic]]

@@ -23,7 +23,7 @@ export function mark(
 export const isPaired = (seat: PlanSeat, row: readonly PlanSeat[]): boolean =>
   seat.kind === 'companion' || row.some(({ companionOf }) => companionOf === seat.seatId)
 
-/** Pairs a wheelchair space with an adjacent seat, or vice versa. Prefers the nearer one, then one that is named. */
+/** Pairs a wheelchair space with an adjacent seat, or vice versa. The nearer neighbour wins, and `named` breaks ties. */
 function pair(seat: PlanSeat, row: readonly PlanSeat[], named: readonly PlanSeat[]): void {
   if (seat.kind === 'restricted-view' || isPaired(seat, row)) return
   const at = row.indexOf(seat)

@@ -10,7 +10,7 @@ import { isPaired, mark } from './marking'
 import { labelsFrom, seatsFrom, type TypedRow, wholeOf } from './rows'
 import { isAmong, type NumberSpan, type ParsedRowDetails } from './rules'
 
-/** Why all or part of a line was skipped. `line` starts at 1; `what` is the affected words or row. */
+/** Why all or part of a line was skipped. `line` starts at 1, and `what` holds the affected words or row. */
 export interface LineProblem {
   line: number
   kind:
@@ -38,12 +38,12 @@ export interface LineProblem {
 }
 
 export interface TypedSection extends Pick<PlanSection, 'areaId' | 'name' | 'level' | 'door'> {
-  /** The line on which it starts. */
+  /** The line on which the section starts. */
   line: number
   side?: ParsedRowDetails['side']
   /** The rows still include their missing seats, to preserve the gaps. */
   rows: TypedRow[]
-  /** The ids of the missing seats, each with the obstacle in its place. */
+  /** The ids of the missing seats, each with the obstacle that replaces it. */
   missing: Map<string, HallObstacle | undefined>
   zoneName?: string | undefined
 }
@@ -126,7 +126,7 @@ export function readHall(lines: readonly Readings[], usual: UsualNames): TypedHa
     if (known && (!changesSeats(line) || aisles || line.isCurved || line.isCount))
       return { kind: 'row-twice', what: known.label }
     if (known && line.mayBeCount) return { kind: 'seat-or-count', what: line.mayBeCount }
-    // `A 1-10, 11-12 wheelchair`
+    // In a line such as `A 1-10, 11-12 wheelchair`, it is unclear which seats to mark.
     if (!known && seats.length > 1 && (line.special || line.heldFor))
       return { kind: 'which-seats', what: ends[0] }
     const undrawn = known ? undefined : draw(into, labels, line)

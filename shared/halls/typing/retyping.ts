@@ -4,11 +4,11 @@ import { lineReader } from './lines'
 import { readHall, type UsualNames } from './reading'
 import type { Vocabulary } from './rules'
 
-/** Compares typed lines with the `earlier` ones that a plan was drawn from. */
+/** Compares typed lines with the `earlier` lines from which a plan was drawn. */
 export function lineKeeper(vocabularies: readonly Vocabulary[], names: UsualNames) {
   const readLine = lineReader(vocabularies)
 
-  /** The lines of each area, beginning with its name. */
+  /** The lines of each area, beginning with the area's name. */
   function byArea(text: string): Map<string, string[]> {
     const lines = text.split(/\r\n?|\n/).filter(line => line.trim())
     const readings = lines.map(readLine)
@@ -64,7 +64,7 @@ export const seatsLost = losses((_, next) => !next)
 
 const marks = ['kind', 'zone', 'heldFor', 'viewNote', 'door', 'grade', 'isRemovable'] as const
 
-/** The sections whose remaining seats lose a mark or their price zone, and how many do. */
+/** The sections in which remaining seats lose a mark or their price zone, with the number of seats affected. */
 export const marksLost = losses(
   (seat, next) =>
     next !== undefined &&

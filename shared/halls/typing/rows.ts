@@ -40,7 +40,7 @@ export function wholeOf(spans: readonly NumberSpan[]): NumberSpan | undefined {
   return isOneWay && Math.abs(last - first) < 6 * named ? { first, last } : undefined
 }
 
-/** The label and the position along the row of each seat that a line draws, from left to right. */
+/** The seats that a line draws, from left to right, each with its label and its position along the row. */
 export function seatsFrom(
   named: NumberSpan,
   { aisles, ...numbering }: ParsedRowDetails,

@@ -7,7 +7,7 @@ import { holdKinds } from '../venue'
 /** A language's phrases for each concept that can be typed, separated by `|`. */
 export type Vocabulary = Catalogue['typingText']['word']
 
-/** `5`, or `5-8`. */
+/** A number or a range, such as `5` or `5-8`. */
 export interface NumberSpan {
   first: number
   last?: number
@@ -16,21 +16,21 @@ export interface NumberSpan {
 /** The values parsed from a line's phrases, by topic. */
 export interface ParsedRowDetails
   extends Pick<Partial<PlanSeat>, 'door' | 'grade' | 'heldFor' | 'isRemovable'> {
-  /** A single number is a count if the rows are new. */
+  /** If the rows are new, a single number is a seat count. */
   seats?: NumberSpan[]
   withoutSeats?: NumberSpan[]
   withoutRows?: string[]
-  /** Seats to leave out that include their row, such as `A1`. */
+  /** Omitted seats that were typed with their row, such as `A1`. */
   withoutNamed?: (NumberSpan & { row: string })[]
   /** Numbers to leave out, which may be rows or seats. */
   without?: NumberSpan[]
-  /** The obstacle in place of the missing seats. */
+  /** The obstacle that replaces the missing seats. */
   obstacle?: HallObstacle
   scheme?: Numbering['scheme']
   isFromRight?: true
   /** The aisle positions, in seats from the left. */
   aisles?: number[] | 'middle'
-  /** An aisle across the hall, behind the rows so far. */
+  /** An aisle across the hall, behind the rows typed so far. */
   isGap?: true
   isCurved?: true
   isStageless?: true
@@ -70,7 +70,7 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
     ['wheelchair', 'restrictedView', 'removable', 'without', 'odd', 'even', ...holdKinds] as const
   ).map(any)
   const markInName = new RegExp(`\\s(?:${marks.join('|')}).*`, 'iu')
-  /** `zone Cheap restricted view` may be a name, or a name and a mark. Quotation marks make it a name. */
+  /** `zone Cheap restricted view` could be one name, or a name and a mark. In quotation marks, it is always a name. */
   function nameFor(topic: 'zoneName' | 'level', typed: string): ParsedRowDetails {
     const [, quoted] = /^["“„](.+)["”“]$/.exec(typed) ?? []
     const [mark] = (!quoted && markInName.exec(typed)) || []
@@ -101,7 +101,7 @@ export function rulesOf(any: (name: keyof Vocabulary) => string): Record<'openin
       [any('without') + list(span), text => ({ without: spansOf(text) })],
       [any('zone') + untilComma(60), typed => nameFor('zoneName', typed)],
       [any('level') + untilComma(40), typed => nameFor('level', typed)],
-      // `door 2, 4 seats` has one door.
+      // `door 2, 4 seats` names only one door.
       [
         `${any('door')}[\\s:]*[\\p{L}\\d]+(?:(?:\\s*[&+]\\s*|\\s+${any('and')}\\s+)(?:\\d+|${letter})|\\s*,\\s*\\d+$)`,
         () => ({ hasSeveralDoors: true }),

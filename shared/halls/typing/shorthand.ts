@@ -29,9 +29,9 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
   const marks = (['wheelchair', 'restrictedView', 'removable', ...holdKinds] as const).map(any).join('|')
   const markFirst = new RegExp(`^(${marks})\\s*:\\s*(\\S.*)$`, 'iu')
   return {
-    /** In `House seats: B 1-4`, the prefix is not a section name. Any other text is unchanged. */
+    /** Moves a leading mark to the end, so that `House seats: B 1-4` does not name a section. Other text is unchanged. */
     markLast: (text: string): string => text.replace(markFirst, '$2 $1'),
-    /** `A 10, B 12 curved`, `A and C zone Front` and `10 rows of 14` */
+    /** Expands lines such as `A 10, B 12 curved`, `A and C zone Front` and `10 rows of 14`. */
     rows(text: string): string[] | undefined {
       const [, name = '', count, seats] = block.exec(text) ?? []
       if (count) return [`${name}A-${String.fromCharCode(64 + Number(count))} ${seats}`]
@@ -40,7 +40,7 @@ export function shorthandOf(any: (name: keyof Vocabulary) => string) {
       const [, heading = '', list, ofAll = ''] = rowList.exec(text) ?? []
       return list ? itemsOf(list).map(item => heading + item + ofAll) : undefined
     },
-    /** `A1 and A14 wheelchair`, `C3-C6 press` and `no C5`: a line for each row. */
+    /** Expands `A1 and A14 wheelchair`, `C3-C6 press` or `no C5` into one line per row. */
     seats(text: string): string[] | undefined {
       const absent = leftOut.exec(text)
       const [, list, marks] = absent ?? seatList.exec(text) ?? []

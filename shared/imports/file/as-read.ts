@@ -204,7 +204,7 @@ function differingFields(said: ImportEntry, had: ImportEntry) {
   return unshownFields.filter(field => one?.[field] !== undefined && one[field] !== other?.[field])
 }
 
-/** The purposes for which the venue's stored consent overrides the file's. */
+/** The purposes for which the venue's stored consent overrides the consent in the file. */
 function outweighed(said: ImportEntry, kept: ImportEntry) {
   const [theirs, ours] = [said, kept].map(entry => ('consents' in entry ? entry.consents : undefined))
   return purposes.filter(purpose => theirs?.[purpose] && theirs[purpose].isGiven !== ours?.[purpose]?.isGiven)

@@ -1,8 +1,8 @@
 import type { SheetLine } from '../../files/sheet'
 
 /**
- * A report repeats its headings on each page, and a sheet may have a separate block of headings for each show. This
- * merges all headings and aligns each cell with its own.
+ * Merges all headings and moves each cell under the right one. A report repeats its headings on each page, and a sheet
+ * may have separate headings for each show.
  */
 export function underAllHeadings(
   first: readonly string[],
@@ -39,7 +39,7 @@ export function underAllHeadings(
   const rows = placed.map(({ line, columns: own }) => {
     if (isPlain(own)) return line
     const cells: string[] = []
-    // Cells beyond a block's headings stay beyond the merged headings.
+    // Extra cells past the end of a block's headings also go past the end of the merged headings.
     for (const [n, cell] of line.cells.entries()) cells[own[n] ?? headings.length + n - own.length] = cell
     return { ...line, cells: Array.from(cells, cell => cell ?? '') }
   })
@@ -52,7 +52,7 @@ interface SheetBlocks {
   rows: SheetLine[]
 }
 
-/** A sheet may have two or three lists with the same headings side by side. This stacks them, each under its own titles. */
+/** Stacks two or three side-by-side lists that have the same headings, keeping each list under its own titles. */
 export function oneBelowTheOther({ headings, titles, rows }: SheetBlocks): SheetBlocks {
   const starts = headings.flatMap((heading, n) => (heading && heading === headings.find(Boolean) ? n : []))
   const cellsOf = (cells: readonly string[], n: number) => cells.slice(starts[n], starts[n + 1])

@@ -9,7 +9,7 @@ import { isPlainWay, stateIn } from './tickets/state'
 
 interface Sign<K extends ImportKind> {
   field: ImportField<K>
-  /** Look for the field only if no column matches one of these. Defaults to the field itself. */
+  /** Look for the field only if none of these fields has a column. Defaults to the field itself. */
   unless?: ImportField<K>[]
   /** Look for the field only if this other field is present. */
   beside?: ImportField<K>
@@ -235,8 +235,8 @@ const signs: { [K in ImportKind]: Sign<K>[] } = {
 }
 
 /**
- * Assigns fields to unmatched columns based on their heading words and cells. Mutates `match`.
- * @param named returns a heading's default field. A column whose default was removed does not get it back
+ * Assigns fields to unmatched columns, based on their headings and cells. Mutates `match`.
+ * @param named returns a heading's default field. If that field was removed from a column, it is not assigned again
  */
 export function matchByWords(
   table: ColumnSamples,

@@ -78,7 +78,7 @@ function rowOf(id: string | null, event: ICAL.Event, start: ICAL.Time, end: ICAL
   const written = (time: ICAL.Time) => {
     if (time.isDate) return String(time)
     if (time.zone.tzid !== 'floating') return time.toJSDate().toISOString()
-    // An undefined, unknown time zone is left in the text, so that the value is rejected.
+    // A time zone that is neither defined nor recognised stays in the text, so that the value is rejected.
     return zone ? `${time}${isTimeZone(zone) ? `[${zone}]` : ` ${zone}`}` : String(time)
   }
   const more = ['categories', 'status'].map(name => component.getFirstPropertyValue(name))

@@ -18,7 +18,7 @@ const nothing = /^(0+|not(yet)?|none|nil|never)$/
 const ended =
   /^((fully)?(cancel+ed|refund(ed)?)(infull)?|cxl|canx|c|full|all|void(ed)?|blocked|lost|stolen|storn(o|iert)|erstattet|gesperrt)$/
 
-/** A date may follow the answer. Undefined for any other text. */
+/** Reads a yes/no answer, optionally followed by a date. Returns undefined for any other text. */
 export function flagIn(cell: string): 'yes' | 'no' | 'none' | undefined {
   if (isQueried(cell)) return undefined
   const word = joined(cell.replace(/(?<=^\p{L}+)[\s(,-]+[\d./-]{4,}\)?$/u, ''))

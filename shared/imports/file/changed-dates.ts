@@ -9,8 +9,8 @@ type ImportedDate = ImportEntry<'events'>
 type NamedDate = Pick<ImportedDate, 'name' | 'start'>
 
 /**
- * Without an id, only the manager can tell whether a new performance is really an existing one with a different name,
- * time or date. If they confirm it, the entry gets the existing `eventId`.
+ * Asks whether a new performance is really an existing one with a different name, time or date. Without an id, only the
+ * manager can tell. If they confirm it, the entry gets the existing `eventId`.
  */
 export function askAboutChanges(entries: readonly ImportedDate[], reading: Reading): void {
   const { performances, layouts, timeZone, nowMs } = reading.venue
@@ -21,7 +21,7 @@ export function askAboutChanges(entries: readonly ImportedDate[], reading: Readi
   const unlisted = performances.filter(performance => !listed.has(keyOf(performance)))
   let added = entries.filter(entry => !entry.oldId && !entry.isCancelled && !had.has(keyOf(entry)))
 
-  /** Pairs each new performance with one that is missing from the file. */
+  /** Pairs each new performance with an existing performance that is missing from the file. */
   function pair(
     id: 'other-name' | 'other-time' | 'other-day',
     fits: (entry: ImportedDate, own: VenuePerformance) => boolean,

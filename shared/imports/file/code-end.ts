@@ -7,7 +7,7 @@ import type { Row } from './row'
 
 export const noEnd = /^(never|none|no(expiry|end|limit)(date)?|unlimited|nie|keine?|unbefristet|unbegrenzt)$/
 
-/** The expiry: the last minute of a day, of a month such as `12/27`, or of a year. A second column may extend it. */
+/** A code's expiry time, which is the last minute of a day, a month (`12/27`) or a year. A second column can extend it. */
 export function endOf(row: Row<'gift-cards'> | Row<'vouchers'>, reading: Reading): string | undefined {
   const cells = row.all('until').map(cell => cell.replace(/^(?:end (?:of )?|ende )?(20\d\d)$/i, '$1-12-31'))
   if (cells.some(cell => noEnd.test(joined(cell)))) return undefined

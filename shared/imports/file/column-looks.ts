@@ -72,13 +72,13 @@ export const samplesOf = ({ rows }: ColumnSamples, column: number): string[] =>
 export const isDay = (cell: string) =>
   dayIn(cell, 'day-first') !== undefined || dayIn(cell, 'month-first') !== undefined
 
-/** `12.50` may be a price, so only a heading can make it a time. */
+/** `12.50` could be a price, so it counts as a time only if the heading says so. */
 export const isClock = (cell: string) => timeIn(cell) !== undefined && !/^\d+\.\d\d$/.test(cell)
 
 export const isSalutation = (cell: string) =>
   /^(mrs?|ms|mx|miss|dr|prof|rev|sir|fr|herr|frau)$/.test(joined(cell))
 
-/** One odd cell must not stop a whole column from being read. Only its row is rejected. */
+/** Whether most cells fit. One odd cell then causes only its own row to be rejected, rather than the whole column. */
 export const mostAre = (cells: readonly string[], fits: (cell: string) => boolean): boolean =>
   cells.length > 0 && 2 * cells.filter(fits).length >= cells.length
 

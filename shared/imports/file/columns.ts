@@ -42,7 +42,7 @@ export function fieldNamed(kind: ImportKind, heading: string): ImportField | und
   return fieldsOf(kind).find(field => patterns[field]?.test(text))
 }
 
-/** `New customer` may be a yes/no column, so only these fields can have a replacement column. */
+/** Only these fields can have a replacement column, because a heading such as `New customer` may just be a yes/no column. */
 const replaceable: readonly string[] = [
   'start',
   'time',
@@ -69,7 +69,7 @@ export const knownHeadings = (cells: readonly string[]): number =>
       [seatHeadings, ticketHeadings].some(pattern => pattern.test(plain(cell))),
   ).length
 
-/** Cell tests for the fields that can be recognised by their content. */
+/** Tests that recognise certain fields by the content of their cells. */
 const looks: { [K in ImportKind]?: Partial<Record<ImportField<K>, (cell: string) => boolean>> } = {
   customers: {
     email: isMailAddress,
@@ -127,7 +127,7 @@ export function matchOf(table: ColumnSamples, kind: ImportKind): ColumnMapping {
   }
   if (kind === 'vouchers') refineVouchers(table, match)
   if (kind === 'gift-cards') refineGiftCards(table, match)
-  // If another column holds one part of a name, `Name` is the other part, unless it contains the full name.
+  // If another column holds the first or last name, `Name` holds the other one, unless it contains the full name.
   const [part, otherPart] = match.includes('firstName')
     ? (['firstName', 'lastName'] as const)
     : (['lastName', 'firstName'] as const)
@@ -177,7 +177,7 @@ export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
     return 'events'
   if (best?.kind === 'events' && sharesPerformances(table, sold)) return 'tickets'
   if (best?.kind === 'events' && missingFields('tickets', sold).length > 0) return 'events'
-  // An agency's summary lists the quantities it has sold.
+  // In an agency's summary, the quantities are tickets sold.
   if (
     best?.kind === 'events' &&
     has('quantity') &&
@@ -201,7 +201,7 @@ export function kindOf(table: ColumnSamples): ImportKind | 'plan' | undefined {
   return count(seatHeadings) > 1 || (count(seatHeadings) > 0 && !best) ? 'plan' : best?.kind
 }
 
-/** Whether most rows share their performance with another name, as in a customer list but not a programme. */
+/** Whether most performances appear with more than one name, as they do in a customer list but not in a programme. */
 function sharesPerformances({ rows }: ColumnSamples, sold: ColumnMapping): boolean {
   const distinct = (...fields: string[]) =>
     new Set(
@@ -243,7 +243,7 @@ function signsOf(table: ColumnSamples, kind: ImportKind, match: ColumnMapping): 
   return kind === 'customers' && match.includes('email') ? 1 : 0
 }
 
-/** The non-empty columns that are not read. `tells` marks one that may change the meaning of its rows. */
+/** The non-empty columns that are not read. `tells` is set if a column could change the meaning of a row. */
 export function unreadColumns({ headings, rows }: ColumnSamples, match: ColumnMapping) {
   return match.flatMap((field, n) => {
     const first = match.indexOf(field)

@@ -22,13 +22,13 @@ const weekdayWord =
 const weekday = new RegExp(`^(?=(..))${weekdayWord}\\.?,?\\s+`)
 const two = (n: number | string) => String(n).padStart(2, '0')
 
-/** `19:30` for `19:30:00`, `7.30pm`, `7 PM` and `19.30 Uhr`. */
+/** Normalises a time such as `19:30:00`, `7.30pm`, `7 PM` or `19.30 Uhr` to the form `19:30`. */
 export function timeIn(text: string): string | undefined {
   if (/^(12 ?)?noon$/i.test(text)) return '12:00'
   const [, hours, minutes, half] =
     /^(\d\d?)(?:[:.h](\d\d)(?::\d\d(?:\.\d+)?)?)? ?(?:([ap])(?:\.?m\.?)?|uhr|h)?$/.exec(text.toLowerCase()) ??
     []
-  // `12A` is a film's certificate.
+  // `12A` is a film certificate, not a time.
   if (hours === undefined || /^\d+[ap]?$/i.test(text) || (half && (Number(hours) > 12 || Number(hours) < 1)))
     return undefined
   const hour = half ? (Number(hours) % 12) + (half === 'p' ? 12 : 0) : Number(hours)
@@ -52,7 +52,7 @@ function partsOf(cell: string) {
   }
 }
 
-/** The date in a cell, such as `2027-03-05`. In dotted dates, the day always comes first. */
+/** The date in a cell, such as `2027-03-05`. In dates written with dots, the day always comes first. */
 export function dayIn(cell: string, order: DateOrder): string | undefined {
   const { day } = partsOf(cell)
   const [, a = '', mark, b = '', c = ''] =
@@ -68,7 +68,7 @@ export function dayIn(cell: string, order: DateOrder): string | undefined {
   return checked(year, months.findIndex(month => month.test(name)) + 1, before ?? after ?? '')
 }
 
-/** Adds this year to a cell such as `Fri 15 Jan 19:30` or `15/01`. Undefined if it already has a year or is not a date. */
+/** Adds `year` to a cell such as `Fri 15 Jan 19:30` or `15/01`. Undefined if the cell has a year or is not a date. */
 export function withYear(cell: string, year: number): string | undefined {
   const [, day, mark = ' ', time = ''] =
     /^((?:\p{L}+\.?,? )?(?:\d\d?(?:st|nd|rd|th|\.)?[ -]\p{L}{3,9}\.?|\p{L}{3,9}\.? \d\d?(?:st|nd|rd|th)?|\d\d?(\/)\d\d?|\d\d?\.\d\d?\.))(,? (?:at |[-–@] )?\d\d?(?:[:.]\d\d.*| ?[ap]m))?$/iu.exec(
@@ -123,7 +123,7 @@ export function lastDayOf(cell: string): string | undefined {
     /^(\d\d?|\p{L}{3,9})\.?[ /.-](?:20)?(\d\d)$/u.exec(
       cell.toLowerCase().replace(/^(\d{4})-(\d\d)$/, '$2/$1'),
     ) ?? []
-  // With a dot and two digits, it is a date without a year.
+  // A cell that ends in a dot and two digits is a date without a year.
   if (/^\d+\.\d\d$/.test(cell)) return undefined
   const n = Number(month) || months.findIndex(pattern => pattern.test(month)) + 1
   return ['31', '30', '29', '28'].map(day => checked(year, n, day)).find(Boolean)
@@ -131,7 +131,7 @@ export function lastDayOf(cell: string): string | undefined {
 
 const period = /^(?:valid )?(?:for )?(\d{1,2}) ?(?:(y(?:ea)?rs?|jahre?)|m(?:on)?ths?|monate?)$/i
 
-/** Such as `12 months`. */
+/** Matches a period such as `12 months`. */
 export const isPeriod = (cell: string): boolean => period.test(cell)
 
 /** The end date of a period that starts on `day`, clamped to the last day of a shorter month. */

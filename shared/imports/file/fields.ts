@@ -56,7 +56,7 @@ const ofCodes = {
   isCancelled: /^((date)?(cancel+ed|void(ed)?|blocked|disabled)(on|at|date)?|storniert|gesperrt)$/,
 }
 
-/** Matches a customer field as it may be headed in a ticket list. */
+/** Matches the heading that a customer field may have in a ticket list. */
 const ofBuyer = ({ source }: RegExp) =>
   new RegExp(
     `^(purchaser(billing)?|buyer|billing|invoiceaddress|attendee|customer|kaufer)?${source.slice(1)}`,
@@ -189,7 +189,7 @@ export type ImportField<K extends ImportKind = ImportKind> = K extends ImportKin
 
 export const fieldsOf = <K extends ImportKind>(kind: K) => Object.keys(headingsOf[kind]) as ImportField<K>[]
 
-/** Each kind needs one field from each of these groups. */
+/** Each kind of list needs one field from each of these groups. */
 export const neededFields: { [K in ImportKind]: ImportField<K>[][] } = {
   customers: [['name', 'lastName', 'firstName', 'company', 'email']],
   events: [['name', 'production'], ['start']],
@@ -198,7 +198,7 @@ export const neededFields: { [K in ImportKind]: ImportField<K>[][] } = {
   vouchers: [['code'], ['discount', 'percent', 'setPrice']],
 }
 
-/** States in our own exports are authoritative, whatever the notes say. */
+/** Statuses in our own exports are authoritative, whatever the notes say. */
 export const ownSystem = 'TickETCD Box Office'
 
 /** Each system is identified by a heading unique to it. */

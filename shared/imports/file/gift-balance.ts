@@ -52,7 +52,7 @@ export function balanceOf(row: Row<'gift-cards'>, currency: string, reading: Rea
     const isPartUsed = row.text('value') !== undefined && partlyUsed.test(joined(row.text('status') ?? ''))
     const isUsedUp = flagIn(used) === 'yes' || hasDayOfUse || usedUp.test(joined(used)) || isPartUsed
     const restMinor = Math.max(0, value - (spentOf(row, currency) ?? (isUsedUp ? value : 0)))
-    // A balance below the card's value already reflects some spending.
+    // If the balance is below the card's value, some spending has already been deducted.
     const isInDoubt = balance >= value && restMinor < value && (isUsedUp || row.text('value') !== undefined)
     if (balance < value && balance > 0 && spentOf(row, currency) && balance !== restMinor)
       reading.ask(

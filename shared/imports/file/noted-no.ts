@@ -9,7 +9,7 @@ const besideDeath =
   /\b(sadly|has|is|now|s?he|in|on|last|year|customer|patron|recently|ist|leider|am|im|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\w*|\d+\w*)\b/g
 const somebodyElse =
   /\b(husband|wife|partner|spouse|mother|father|mum|dad|son|daughter|sister|brother|friend|(guide )?dog|cat|widow(er|ed)?|(ehe)?(mann|frau)|mutter|vater)\b/
-/** Such as `Tom died` or `Mr Nance passed away`. */
+/** Matches a note such as `Tom died` or `Mr Nance passed away`. */
 const namedDead =
   /(?:\b(Mrs?|Ms|Miss|Dr|Herr|Frau)\.? )?\b(?!S?[Hh]e |Customer|Patron|Member|Sadly|Has|Now|Recently|Reported|Believed|Is |Kund|Leider)(\p{Lu}\p{Ll}+) (?:has |sadly |ist )?(?:died|passed away|deceased|verstorben|gestorben)/u
 const not =
@@ -49,8 +49,8 @@ const refusals: [RegExp, readonly ConsentPurpose[]][] = [
 ]
 
 /**
- * The purposes that a customer's notes opt out of. The manager is asked to confirm, separately for each note that may
- * report someone else's death.
+ * The purposes that a customer has opted out of, according to the notes. The manager is asked to confirm this. Any note
+ * that may report someone else's death gets its own question.
  */
 export function refusedInNotes(notes: readonly string[], name: string, reading: Reading): ConsentPurpose[] {
   return notes.flatMap(note => {
@@ -63,13 +63,13 @@ export function refusedInNotes(notes: readonly string[], name: string, reading: 
       .replace(besideDeath, '')
       .split(' ')
       .some(word => word && !folded(name).split(' ').includes(word))
-    // Such as `Dead keen on musicals` or `Takes the late bus`.
+    // A harmless phrase, such as `Dead keen on musicals` or `Takes the late bus`.
     const isPhrase = !hasDied.test(
       text.replace(/(?<!\b(is|now|believed|reported) )\bdead\b|\bthe late (?!mrs?\b|miss |ms |dr |$)/g, ''),
     )
     const mayBeOther = saysMore || title !== undefined
     if (isDeath && mayBeOther) {
-      // In `Died in May, her son has the seats`, the relative comes after the death.
+      // In `Died in May, her son has the seats`, the relative is mentioned after the death.
       const isAfter =
         text.search(hasDied) < text.search(somebodyElse) &&
         !/\bthe late\b|\brip (her |his )?(husband|wife|partner)/.test(text)

@@ -42,7 +42,10 @@ export function rejectedOf(
   return [...rejected, ...byVenue].sort((a, b) => a.line - b.line)
 }
 
-/** The venue's tickets that are missing from the file. Excludes orders with an unreadable row, since that row may list them. */
+/**
+ * The venue's tickets that are missing from the file. Orders with an unreadable row are excluded, since that row may list
+ * the tickets.
+ */
 export function unlistedOf(
   { rejected }: Understood,
   { unlisted }: Pick<Verdicts, 'unlisted'>,
@@ -133,7 +136,7 @@ export function proofOf(
     const isElsewhere = had !== undefined && had.performance !== entry.performance
     if (isHad(fate) && !isElsewhere) add(of, 'new', sale)
     else if (had) {
-      // Some tickets of a party that was changed here may still be valid.
+      // If a party's tickets were changed at the venue, some of them may still be valid.
       const isLeft = !isElsewhere && had.state !== 'cancelled' && !had.isExchanged
       const left = isLeft ? had.tickets.slice(0, sale.tickets) : []
       add(of, 'new', tallyOf(left.map(ticket => ticket.priceMinor)))

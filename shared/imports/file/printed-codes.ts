@@ -51,7 +51,7 @@ const rangeAtMost = 20
 
 /**
  * Matches `G110-G112`, `G110, G115` or `G110 (lost)`. A single code can also contain two hyphenated numbers, but they are
- * never this close together.
+ * never as close in value as the ends of a range.
  */
 function isMoreThanCode(cell: string): boolean {
   if (/\d ?[,;&] ?\w{0,4}\d{3}|\(.*\)/.test(cell)) return true

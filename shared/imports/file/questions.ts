@@ -125,7 +125,7 @@ export const answersTo = {
   'final-for': ['all', 'next'],
   'each-payment': ['payments', 'tickets'],
   unsold: ['leave-out', 'sold'],
-  /* These have additional answers that refer to the venue's own data. */
+  /* These questions have additional answers that refer to the venue's own data. */
   hall: ['none'],
   seller: ['before'],
   performance: ['none', 'make'],
@@ -145,7 +145,7 @@ export const namesTheVenue: readonly ImportQuestionId[] = [
   'no-seat',
 ]
 
-/** These have no default. Nothing is written until they are answered. */
+/** These questions have no default. Nothing is written until they are answered. */
 export const mustBeAnswered: readonly ImportQuestionId[] = [
   'date-order',
   'sums',
@@ -183,7 +183,7 @@ export const mustBeAnswered: readonly ImportQuestionId[] = [
   'seller',
 ]
 
-/** Answering these never makes a rejected row readable. */
+/** Answering these questions never makes a rejected row readable. */
 export const ofWhatComes: readonly ImportQuestionId[] = [
   'cancelled',
   'unpaid',
@@ -198,7 +198,10 @@ export const ofWhatComes: readonly ImportQuestionId[] = [
   'dearer',
 ]
 
-/** These count each row once, even if it has the same word in two columns, several seats in one section, or two notes. */
+/**
+ * These questions count each row only once, even if the row has the same word in two columns, several seats in one
+ * section, or two notes.
+ */
 export const countsRows: readonly ImportQuestionId[] = [
   'status',
   'area',
@@ -208,7 +211,7 @@ export const countsRows: readonly ImportQuestionId[] = [
   'customer-status',
 ]
 
-/** For these, the answer to the general question does not apply to its variants about a specific value. */
+/** A general answer to one of these questions does not apply when the question is asked about a specific value. */
 export const areApart: readonly ImportQuestionId[] = ['early-time', 'unticked', 'ended']
 
 /** The user's answers, by question key. */

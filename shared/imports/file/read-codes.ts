@@ -37,7 +37,7 @@ interface CodeStatus {
   isLeftOut?: true
 }
 
-/** Whether a code is withdrawn or expired. An expired code is only imported to be used, so its expiry date is removed. */
+/** Whether a code is withdrawn or expired. If an expired code is imported, its expiry date is removed so that it can be used. */
 function statusOf(
   row: CodeRow,
   code: string,
@@ -77,7 +77,7 @@ function withCodes<R extends CodeRow, Rest extends CodeStatus>(
   )
     ? remarksAmong(rows.flatMap(row => row.text('code') ?? []))
     : () => false
-  /** The distinct rows for each code. Several rows may be a transaction history, in which case none of them is the balance. */
+  /** The distinct rows for each code. Several rows may be a transaction history, in which case no row gives the balance. */
   const rowsOf = new Map<string, Set<string>>()
   for (const row of rows) {
     const code = joined(row.text('code') ?? '')
@@ -172,7 +172,7 @@ const forSomeTickets =
 const forEachTicket =
   /\b(per|each|every|any|all|a|pro|je(de)?) (tickets?|seats?|person|adult|child|karten?)\b|\b(tickets?|seats?) (for|at) |\beach$|\d (tickets|seats)\b|\bfor a (quid|pound|fiver|tenner)/i
 
-/** Whether a voucher's name or note implies a restriction, such as a specific production, or a per-ticket amount. */
+/** Whether a voucher's name or note implies a per-ticket amount or a restriction, such as to one production. */
 function saysMoreThan(
   discount: ImportEntry<'vouchers'>['discount'],
   name: string,
@@ -191,7 +191,7 @@ function saysMoreThan(
   )
 }
 
-/** The voucher's remaining uses. Zero uses left means it is used up, but a limit of 0 may mean unlimited. */
+/** The voucher's remaining uses. `0` as the uses left means that it is used up, but `0` as the limit may mean unlimited. */
 function usesLeftOf(row: Row<'vouchers'>, code: string, reading: Reading): number | undefined {
   const left = noEnd.test(joined(row.text('usesLeft') ?? '')) ? undefined : row.count('usesLeft')
   if (left !== undefined) return left

@@ -14,7 +14,7 @@ type ConsentRow = Row<'customers'>
 
 export const sourceAtMost = 40
 
-/** If a customer with any other status has opted in, the import preview asks about it. */
+/** The import preview asks about any customer who has opted in but does not have one of these statuses. */
 const usualState =
   /^(|a[ck]tive?|current|live|new|ok|regular|lapsed|subscribed|customer|member|friend|patron|vip|kunde)$/
 
@@ -67,7 +67,7 @@ function waysIn(cell = ''): string[] | undefined {
 const howAsked =
   /^( |by|at|on|in|via|the|(tele)?phone|e ?mail|person|counter|box office|online|web(site)?|form|card|verbal(ly)?|signed|please|thanks|bitte|gerne?|asked|confirmed|\d)*$/
 
-/** The answer may be followed by a remark. After a yes, the remark may only state how or when consent was given. */
+/** A remark can follow the answer, but a remark after a yes must only state how or when consent was given. */
 function answerIn(cell: string): ReturnType<typeof flagIn> {
   const [, word = '', remark = ''] = /^(\p{L}+)[ (,;:–-]+(.+)/u.exec(cell) ?? []
   const said = isQueried(cell) ? undefined : flagIn(word)

@@ -20,7 +20,7 @@ const languages = { en: /^(en|eng|english|englisch)\b/, de: /^(de|ger|german|deu
 
 const nothing = /^(none|no( e-?mail| phone)?|unknown|keine?|\?+|(no-?e?-?mail|none|keine)@\S+)$/i
 
-/** Such as `Ava Ames <ava@example.org>`, the format used by email clients. */
+/** Matches the format used by email clients, such as `Ava Ames <ava@example.org>`. */
 const withAddress = /^"?([^@<>"]*?\p{L}[^@<>"]*?)"? ?[<(]([^\s<>()]+@[^\s<>()]+)[>)];?$/u
 
 export const customerReader: RowReader<'customers', ParsedCustomer> = {
@@ -58,8 +58,8 @@ export const customerReader: RowReader<'customers', ParsedCustomer> = {
 }
 
 /**
- * Merges a duplicate into the first row, filling in missing fields and adding differing details to the notes. For
- * consent, the later answer wins, or the no if neither is later.
+ * Merges a duplicate into the first row, filling in missing fields and adding any differing details to the notes. For
+ * consent, the later answer wins. If neither answer is later, a no wins.
  */
 function joinInto(first: ParsedCustomer, { consents, email: _, ...more }: ParsedCustomer): void {
   const others = [
@@ -80,7 +80,7 @@ function joinInto(first: ParsedCustomer, { consents, email: _, ...more }: Parsed
   }
 }
 
-/** @param isBuyer true if the row is an order, so its notes and status belong to the order */
+/** @param isBuyer true if the row is an order, in which case its notes and status do not describe the customer */
 export function customerIn(row: CustomerFileRow, reading: Reading, isBuyer = false): ParsedCustomer {
   const contacts = [
     ...row.all('email'),

@@ -15,13 +15,13 @@ const descriptionAtMost = 4_000
 const selling =
   /^(|onsale|selling|confirmed|active|live|published|open|scheduled|soldout|imverkauf|aktiv|bestatigt|ausverkauft|limited(availability)?|selling(fast|well)|few(left|tickets)|available)$/
 
-/** Such as in `CANCELLED - Hamlet` or `Hamlet cancelled`, but not in `Cancelled Plans`. */
+/** Matches `CANCELLED - Hamlet` or `Hamlet cancelled`, but not `Cancelled Plans`. */
 const calledOff =
   /^\W*([Cc]ancel+ed|[Aa]bgesagt)\s*[^\w\s]+\s*|^\W*(CANCEL+ED|ABGESAGT)\W+|\W+([Cc]ancel+ed|[Aa]bgesagt|CANCEL+ED|ABGESAGT|[Ee]ntfällt|ENTFÄLLT|fällt aus)\W*$/
-/** Such as in `Open Day - POSTPONED`. */
+/** Matches the remark in a name such as `Open Day - POSTPONED`. */
 const onHold =
   /(^|[^\w\s]\s*)((postponed|moved|rescheduled)( to [\w ]+)?|private( hire| event)?|(schools?|members|invit\w+) only|(dress |tech )?rehearsal|provisional|tbc|verschoben)\s*($|[^\w\s])|\(\?\)|^(hold|hire) ?[-–:]|\b((dress|tech\w*) rehearsal|postponed|rescheduled|verschoben|tbc)\b/i
-/** Such as in `Hamlet (SOLD OUT)`. */
+/** Matches the remark in a name such as `Hamlet (SOLD OUT)`. */
 const soldOut = / ?[^\w\s]+ ?(sold out|ausverkauft)\W*$/i
 const runAtMostDays = 100
 const doorsAheadMs = 3 * 3_600_000
@@ -142,7 +142,7 @@ function nameIn(row: Row<'events'>): string | undefined {
 
 type ParsedEventTimes = ReturnType<typeof timesIn>
 
-/** The times for a row, or for each day if it is a run. */
+/** A row's times. For a run, there is one entry per day. */
 function datesIn(row: Row<'events'>, name: string, reading: Reading): ParsedEventTimes[] {
   const times = timesIn(row, reading)
   const days = Math.ceil((Date.parse(times.end ?? times.start) - Date.parse(times.start)) / dayMs)
@@ -215,7 +215,7 @@ function endOf(row: Row<'events'>, start: string, written: string | undefined, r
   return isOvernight ? new Date(Date.parse(end) + dayMs).toISOString() : end === start ? undefined : end
 }
 
-/** If several times are given, such as for a matinee and an evening show, uses the last one before the start. */
+/** The doors time. If there are several, such as for a matinee and an evening show, uses the last one before the start. */
 function doorsOf(row: Row<'events'>, start: string, reading: Reading) {
   const cell = row.clock('doors')
   const times = cell?.split(/ ?[&+;,/] ?| and | und /) ?? []
@@ -241,7 +241,7 @@ function timesIn(row: Row<'events'>, reading: Reading) {
   return { start, end, doors }
 }
 
-/** Defaults to the hall named by the location. With no location or capacity, defaults to the venue's only hall. */
+/** Defaults to the hall named in the location. Without a location or a capacity, defaults to the venue's only hall. */
 function layoutFor(reading: Reading, location: string | undefined, shown: string, hasCapacity: boolean) {
   const { layouts } = reading.venue
   if (layouts.length === 0) return undefined

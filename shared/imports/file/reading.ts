@@ -38,12 +38,12 @@ export class Reading {
   hasHalfDays = false
   /** The line that is being read. */
   line = 0
-  /** A line can expand into several rows. These rejections apply only if none of its rows is imported. */
+  /** A line can expand into several rows. These rejections apply only if none of a line's rows is imported. */
   readonly ifAllFail = new Map<number, Rejection>()
   private readonly lastLines = new Map<string, number>()
   private readonly askedOfLines: { line: number; question: ImportQuestion; shown: string }[] = []
 
-  /** Removes rejected lines from the questions that only concern imported rows. */
+  /** Removes rejected lines from the questions that apply only to imported rows. */
   forget(lines: ReadonlySet<number>): void {
     const questions = new Set(this.askedOfLines.flatMap(own => (lines.has(own.line) ? own.question : [])))
     for (const question of questions) {
@@ -55,7 +55,7 @@ export class Reading {
     }
   }
 
-  /** Whether the user has answered a question, even one that was not raised. */
+  /** Whether the user has answered a question, even if the question was not raised. */
   isAnswered = (id: ImportQuestionId): boolean => this.given[id] !== undefined
 
   /** Whether the user chose this answer. */

@@ -45,7 +45,7 @@ export type ImportRejectionReason =
 /** Thrown by a reader for a row that cannot be imported. */
 export class Rejection {
   line = 0
-  /** The readable details of a ticket row. `owner` is the order number, or the buyer if there is none. */
+  /** Whatever could be read from a ticket row. `owner` is the order number, or the buyer if the row has no number. */
   sale?: { performance: string; tickets: number; minor: number; currency: string; owner?: string | undefined }
   /** The row's buyer, and the other holder of its place or barcode. */
   buyers?: [own: string, other: string]

@@ -10,7 +10,7 @@ import { Rejection } from './rejection'
 /** A run that began this long ago may still be listed in a programme. */
 const recentMs = 31 * 86_400_000
 
-/** Accesses one row by field. An unreadable value throws a `Rejection`, and an empty one is undefined. */
+/** Gives access to one row by field. Reading an invalid value throws a `Rejection`, and an empty value is undefined. */
 export class Row<K extends ImportKind> {
   constructor(
     private readonly cells: readonly string[],
@@ -72,7 +72,7 @@ export class Row<K extends ImportKind> {
     throw new Rejection('number', cell)
   }
 
-  /** Taken from the `currency` column, then from the amount's symbol, and otherwise the default. */
+  /** The currency, taken from the `currency` column or else from the amount's symbol. Defaults to `usual`. */
   currency(sum = '', usual = this.reading.venue.currency): string {
     const named = this.columns.get('currency')?.map(column => this.cells[column])[0]
     if (!named) return (/\d/.test(sum) && currencyIn(sum)) || usual
@@ -120,8 +120,8 @@ export class Row<K extends ImportKind> {
   }
 
   /**
-   * The row's tickets by price type, read from one column per type (whose heading may include the price) or from a cell
-   * such as `2 x Adult, 1 x Child`.
+   * The row's tickets by price type. They are read from a cell such as `2 x Adult, 1 x Child`, or from one column per
+   * type. Such a column's heading may include the price.
    */
   party(): { priceName: string; count: number; price?: string | undefined }[] {
     const row = this.as<'tickets'>()
@@ -201,7 +201,7 @@ export class Row<K extends ImportKind> {
     return dated.find(date => (dayIn(date, this.order) ?? '') >= day) ?? cell
   }
 
-  /** Views the row as another kind. Fields that it lacks are empty. */
+  /** Treats the row as part of another kind of list. Any fields that the row lacks are empty. */
   as = <Other extends ImportKind>() => this as unknown as Row<Other>
 
   /** @param usualTime the default for a date without a time */
@@ -216,7 +216,7 @@ export class Row<K extends ImportKind> {
   }
 }
 
-/** Reads one kind of list. `read` returns undefined for a skipped row, after raising a question that explains why. */
+/** Reads one kind of list. For a skipped row, `read` raises a question that explains why and returns undefined. */
 export interface RowReader<K extends ImportKind, Entry> {
   /** The date fields, and the amount fields that a totals row may add up. */
   dates: ImportField<K>[]

@@ -74,8 +74,8 @@ function textSheet(text: string): Sheet {
 }
 
 /**
- * Finds the line with the most known headings. Data rows can contain the same words, but alongside dates and amounts.
- * `at` is -1 if no line has any.
+ * Finds the line with the most known headings. A data row can contain the same words, but it also has dates and amounts.
+ * `at` is -1 if no line has a known heading.
  */
 function headed(sheet: Sheet) {
   const counts = sheet.lines

@@ -10,7 +10,7 @@ import type { ImportTable } from './table'
 const sumWords = /^((grand|sub)? ?totals?|sum(me)?|(gesamt|zwischen)(summe|betrag)?|insgesamt)( \d+)*$/
 const sumWordIn = /\b((sub)?totals?|summe|gesamt|zwischensumme|liability|outstanding)\b/
 
-/** Summary rows below a list, which need not equal the sum of the rows above. */
+/** Matches summary rows below a list. Their figures need not equal the sum of the rows above. */
 const summary =
   /^((tickets|seats|places) (sold|left|remaining|available)|sold so far|[bc] f(wd)?|(brought|carried) (forward|over)|capacity|ubertrag)$/
 const wayBelowTotal = /^(cash|cards?|che(que|ck)s?|bacs|bar|karte)$/
@@ -49,7 +49,7 @@ export function totalsIn(
     if (isNamedSum(row)) return true
     if (fields.length === 0) return false
     if (summary.test(labelOf(row))) return true
-    // Anywhere but below a total, `Cash` may be a sale at the door.
+    // Unless it appears below a total, `Cash` may be a sale at the door.
     if (wayBelowTotal.test(labelOf(row)) && totals.size > 0 && since.length === 0)
       return row.cells.filter(Boolean).length === 2
     const [label, other] = labelsOf(row)

@@ -115,8 +115,7 @@ export function understand(
       counts: columnsOf({ ...table, match }, 'quantity'),
     },
   )
-  // Without a balance column, any column may affect a card's balance. With one, a second balance column may be the
-  // correct one.
+  // Without a balance column, any column may affect a card's balance. If there are two, the unread one may be correct.
   for (const { heading, tells, hasSums } of unreadColumns(plain, plain.match))
     if (
       kind === 'gift-cards' &&

@@ -105,7 +105,7 @@ const columnsOf: { [K in ImportKind]: ExportColumn<K>[] } = {
   ],
 }
 
-/** One column for each price of this kind used by any of these performances. */
+/** One column for each price of this kind that any of these performances uses. */
 const priceColumns = (
   entries: readonly ImportEntry<'events'>[],
   field: 'partPrices' | 'otherPrices',

@@ -149,7 +149,7 @@ export const appText = {
       `Since ${since}. Completed sales are not affected. An admin can restore access with a new code from the primary computer, under Cluster → Tills and updates.`,
     enter: 'Enter a code',
   },
-  /** Follows "since". */
+  /** Shown after the word "since". */
   atLeast: (time: string) => `at least ${time}`,
   'making-room': {
     title: 'One moment: an admin is reclaiming storage space',

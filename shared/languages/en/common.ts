@@ -3,7 +3,7 @@ import type { OrderStateName } from '../../orders/order-states'
 import type { Role } from '../../users/roles'
 import { count } from './format'
 
-/** Words that several screens use. */
+/** Text shared by several screens. */
 export const commonText = {
   product: 'TickETCD',
   productTail: 'Box Office',
@@ -33,7 +33,7 @@ export const commonText = {
   nowWords: ['now'],
   /** A label as it is written in the middle of a sentence. */
   inSentence: (noun: string) => noun.toLowerCase(),
-  /** The prompt to confirm an implausible amount. */
+  /** The prompt that asks the user to confirm an implausible amount. */
   doubt: {
     yes: 'Yes, that’s right',
     no: 'Correct it',

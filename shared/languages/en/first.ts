@@ -1,4 +1,4 @@
-/** The words in the page's first script. */
+/** The text included in the page's initial script. */
 export * from './app'
 export * from './closing'
 export * from './common'

@@ -21,7 +21,7 @@ export const accountText = {
   },
 }
 
-/** The strings of a supervisor's approval, for every form that asks for one. */
+/** Text for every form that asks for a supervisor's approval. */
 export const approvalText = {
   by: 'Supervisor',
   pin: 'PIN',
@@ -33,7 +33,7 @@ export const approvalText = {
   nobody: 'No supervisor has a PIN yet. A manager can sign in and set one under “Your PIN”.',
 }
 
-/** The strings about cash handed over, for every form that takes cash. */
+/** Text about the cash tendered, for every form that takes cash. */
 export const cashText = {
   given: 'Cash given',
   exact: 'Exact',
@@ -41,14 +41,14 @@ export const cashText = {
   back: (amount: string) => `${amount} back`,
 }
 
-/** The strings that ask users for their current password before a change to their account. */
+/** Text that asks users for their current password before they change their account. */
 export const ownPasswordText = {
   present: 'Current password',
   missing: 'Enter your current password.',
   ofDemo: (password: string) => `In the demo it is “${password}”, unless you have changed it.`,
 }
 
-/** The strings for a new PIN, for every form that sets one. */
+/** Text for every form that sets a new PIN. */
 export const pinText = {
   pin: 'PIN',
   pinHint: 'Four to eight digits. After five wrong attempts, the PIN is locked until a new one is set.',

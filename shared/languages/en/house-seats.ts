@@ -3,7 +3,6 @@ import { planText } from './halls/plan'
 
 const places = (n: number) => counted(n, 'seat')
 
-/** House seats. */
 export const houseSeatsText = {
   title: 'House seats',
   kinds: { ...planText.holds, group: 'Group' },

@@ -16,7 +16,7 @@ const newBuyer =
   'If a row has another name, its order passes to that buyer, who may be made anew: if they are one, merge them. Another email address goes into the buyer’s notes.'
 const laterConsent =
   'A consent changes only if the file’s answer is later. A no without a date, or with that of the yes, counts from its import.'
-/** One row of a programme may be several performances. */
+/** One row of a programme may cover several performances. */
 const entries = (n: number, arePerformances: boolean) =>
   arePerformances ? counted(n, 'performance') : rows(n)
 const amount = (n: number, areTickets: boolean) => (areTickets ? counted(n, 'ticket') : rows(n))

@@ -1,4 +1,4 @@
-/** Words that only screens use which load when they are opened. The page's first script leaves them out. */
+/** Text used only by screens that load on demand. It is left out of the page's initial script. */
 
 export * from './api'
 export * from './audience'

@@ -5,5 +5,5 @@ import { thing } from './refusals/things'
 import { query } from './reports/messages'
 import { start } from './tills/start'
 
-/** Messages that the core identifies by code. Commands and the API print the English, so scripts may rely on it. */
+/** Messages that the core identifies by code. Commands and the API print the English text, so scripts may depend on it. */
 export const messages = { backup, cluster, finding, query, rule, start, term, thing }

@@ -16,7 +16,6 @@ export const paletteText = {
   reserved: (sum: string) => `${sum} · reserved`,
   events: 'Events',
   programme: 'Productions and halls',
-  /** Found by words of their description. */
   giftBalance: 'Gift card balance',
   mentions: 'Matches in event descriptions',
   orders: 'Orders',

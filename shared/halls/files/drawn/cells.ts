@@ -6,7 +6,7 @@ export interface DrawnCell {
   column: number
   text: string
   fill: string | undefined
-  /** The colour of the cell to its left, as used in a legend. */
+  /** The colour of the cell to the left, for reading legends. */
   fillBefore?: string | undefined
   /** The cell is part of a total or legend, not a section name. */
   isNote?: true
@@ -19,7 +19,7 @@ export interface DrawnLine {
   seats: DrawnCell[]
   /** Names of sections, the stage, doors. */
   words: DrawnCell[]
-  /** The column of a label such as `Row A`, falling back to the first letter or seat. */
+  /** The column where the row begins: that of a label such as `Row A` or, failing that, the first letter or seat. */
   begins?: number | undefined
 }
 

@@ -80,7 +80,7 @@ function dropRuler(lines: readonly DrawnLine[]): void {
   if (rulers.length < lines.length / 2) for (const line of rulers) line.seats = []
 }
 
-/** The first column holds row labels if it changes from line to line and does not continue the adjacent seats' numbering. */
+/** The first column holds row labels if its value changes from line to line and does not continue the adjacent seats' numbering. */
 function takeLabelColumn(lines: readonly DrawnLine[]): void {
   const column = lines.reduce((least, { seats }) => Math.min(least, seats[0]?.column ?? least), Infinity)
   const labelled = lines.filter(({ seats }) => seats[0]?.column === column && seats.length > 1)
@@ -105,7 +105,10 @@ function takeLabelColumn(lines: readonly DrawnLine[]): void {
   }
 }
 
-/** Among numbered seats, letters are row labels if they are at either end of the line, or in an aisle and differ on each line. */
+/**
+ * In lines of numbered seats, letters are row labels if they are at either end. Letters in an aisle also count if they
+ * differ on each line.
+ */
 function takeLetters(lines: readonly DrawnLine[]): void {
   const isLetters = (cell: DrawnCell | undefined) => cell && /^[a-z]+$/i.test(cell.text)
   const numberedLines = lines.filter(hasNumbers)

@@ -11,7 +11,10 @@ export interface DrawingLegend {
   cells: Set<DrawnCell>
 }
 
-/** Reads `green = Wheelchair` and `w: Wheelchair` from one or two cells, and text in or after a cell with a seat colour. */
+/**
+ * Reads the legend. An entry can be `green = Wheelchair` or `w: Wheelchair`, in one or two cells. It can also be text in
+ * or after a cell that has a seat colour.
+ */
 export function keyIn(lines: readonly DrawnLine[], seats: readonly DrawnCell[]): DrawingLegend {
   const key: DrawingLegend = { colours: new Map(), marks: new Map(), cells: new Set() }
   const fills = new Set(seats.map(({ fill }) => fill))

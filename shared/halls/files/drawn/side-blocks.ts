@@ -15,7 +15,7 @@ interface CellRun {
   cells: DrawnCell[]
 }
 
-/** Extracts from `lines` the named blocks, such as boxes, that sit beside other seats without sharing their rows. */
+/** Extracts named blocks, such as boxes, from `lines`. These sit beside other seats but do not share their rows. */
 export function takeSideBlocks(lines: readonly DrawnLine[]): DrawnPart[] {
   const step = stepOf(lines)
   const names = lines.flatMap((line, at) =>
@@ -40,12 +40,12 @@ const isBox = ({ text }: DrawnCell) => /\bbox\b|loge\b/i.test(text)
 const reaches = (cells: readonly DrawnCell[], { column }: DrawnCell, by = 0) =>
   cells.some(cell => Math.abs(cell.column - column) <= by)
 
-/** Collects the seats under a name on line `at`, down to the first line with none. */
+/** Collects the seats under the name on line `at`, stopping at the first line that has no seats there. */
 function runsUnder(name: DrawnCell, lines: readonly DrawnLine[], at: number, step: number): CellRun[] {
   const runs: CellRun[] = []
   for (let n = at + 1, line = lines[n]; line; line = lines[++n]) {
     const above = runs.at(-1)
-    // Only another row's label may appear between a box and that row.
+    // The only thing allowed between a box and another row is that row's label.
     const parts = (cell: DrawnCell, place: number, all: readonly DrawnCell[]) =>
       !isSeat(cell) && [-1, 1].every(side => all[place + side]?.column === cell.column + side * step)
     const own =

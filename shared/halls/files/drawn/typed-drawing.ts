@@ -1,7 +1,7 @@
 import { newSheet, type Sheet } from '../../../files/sheet'
 import { isStageWord } from '../words'
 
-/** A row's label, then one character for each seat or gap. Web seat charts put quotes and commas around it. */
+/** Matches a row label followed by one character for each seat or gap. Web seat charts wrap the line in quotes and commas. */
 const drawnLine =
   /^(?:((?:row |reihe )?\w{1,3})(?:: ?|\t| (?=.*(?:_|(\S)\2\2))))?['"]?([a-z#♿_. -]+?)['"]?,?$/iu
 const isGap = (character: string) => '_. -'.includes(character)

@@ -22,12 +22,12 @@ type BlockSeats = Pick<SeatListBlock, 'labels' | 'first' | 'last' | 'quantity' |
 type BlockRejection = { reason: PlanRejectionReason; value: string }
 
 const range = /^(\w+) ?(?:[-–—]|\.{2,}|to|bis) ?(\w+)$/i
-/** The dates that spreadsheets turn `1-12` into. */
+/** Matches the dates that spreadsheets make out of ranges such as `1-12`. */
 const date = /^\d{1,4}[-./]\d\d?[-./]\d{2,4}|^\d\d?[-. ]+\p{L}{3}\b|^\p{L}{3}[-. ]+\d\d$/u
 const isWhole = (text: string) => /^\d{1,6}$/.test(text)
-/** Matches `1-4, 6-12`, but `1,200` and `12,5` are single numbers. */
+/** Matches a list such as `1-4, 6-12`, but not `1,200` or `12,5`, which are single numbers. */
 const isList = (text: string) => /^\d.*[,;&] ?\d/.test(text) && !/^\d+,\d+$/.test(text)
-/** `A12` includes its row. */
+/** Matches a seat label that includes its row, such as `A12`. */
 const rowAndSeat = /^([a-z]{1,2})[ -]?(\d+)$/i
 
 /** Assigns a row to the lines of a box. A box is a named section with few seats and no rows. */
@@ -48,7 +48,7 @@ export function withBoxes(entries: readonly SeatListEntry[], reading: Reading): 
   return entries.map(entry => (boxes.has(entry) ? { ...entry, row: noRow } : entry))
 }
 
-/** The blocks of a line: one, or one for each row of `A-F`. None if the line is rejected. */
+/** The blocks that a line defines: usually one, or one per row for a range such as `A-F`. Empty if the line is rejected. */
 export function blocksOf(entry: SeatListEntry, reading: Reading): SeatListBlock[] {
   const [, letters, digits] = entry.row || entry.table ? [] : (rowAndSeat.exec(entry.seat ?? '') ?? [])
   const row = entry.row ?? entry.table ?? letters

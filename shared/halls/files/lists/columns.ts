@@ -1,8 +1,9 @@
 import { joined } from '../../../base/folded'
 
 /**
- * The headings for each column, normalised by `joined`, most specific first. A heading goes to the first column with no
- * better match: `Zone` is the price zone, but next to `Category` it is the section.
+ * The headings for each column, normalised by `joined`, most specific first. A heading is assigned to the first column
+ * that has no better match. For example, `Zone` normally means the price zone, but it means the section if there is also
+ * a `Category` heading.
  */
 const headings = {
   guid: 'seatid seatguid guid platzid sitzid sitzplatzid',

@@ -3,7 +3,7 @@ import type { Reading } from '../reading'
 import { isSumWord, rowNamedBy } from '../words'
 import { columnsOf, type SeatListColumn, type SeatListColumns } from './columns'
 
-/** A line of a list, by column. Blank cells are absent. */
+/** A line of a list, keyed by column. Blank cells are absent. */
 export interface SeatListEntry extends Partial<Record<SeatListColumn, string>> {
   line: number
   section: string
@@ -16,8 +16,8 @@ export const headingLineOf = ({ lines }: Sheet): number =>
   lines.slice(0, titleLinesAtMost).findIndex(({ cells }) => columnsOf(cells))
 
 /**
- * The lines of a list that describe seats. A line with only a name sets the section for the lines below it. Titles,
- * totals and cells without a heading are reported as unread.
+ * Returns the lines that describe seats. A line with only a name sets the section for the lines below it. Titles, totals
+ * and cells without a heading are reported as unread.
  */
 export function entriesOf(sheet: Sheet, usualSection: string, reading: Reading): SeatListEntry[] {
   const [heading, ...lines] = sheet.lines.slice(headingLineOf(sheet))
@@ -58,7 +58,7 @@ const isError = (cell: string) => /^(#[\p{L}/0_]+[!?]|#N\/?[AV]|#{3,}|(Err|Fehle
 /** Common placeholders for an empty value. */
 const isNothing = (cell: string) => /^(n\/a|n\. ?a\.|k\. ?a\.|null|nan|undefined|tb[acd]|[-–—]+)$/i.test(cell)
 
-/** Finds a formula error in any column that is read, or an empty-value placeholder where a seat needs a name. */
+/** Finds a formula error in any column that is read, or a placeholder such as `n/a` where a seat needs a name. */
 function faultIn(cells: readonly string[], { at }: SeatListColumns): string | undefined {
   const cellsAt = (places: (number | undefined)[]) => places.map(n => cells[n ?? -1] ?? '')
   return (
@@ -73,7 +73,7 @@ function nameIn(cells: readonly string[]): string | undefined {
   return others.length === 0 && /\p{L}{3}/u.test(only) && !rowNamedBy(only) ? only : undefined
 }
 
-/** In a list that repeats its headings under each section name, the first name is above the first headings. */
+/** If a list repeats its headings under each section name, the first section's name is above the first heading line. */
 function firstSectionOf(sheet: Sheet, columns: SeatListColumns): string | undefined {
   const at = headingLineOf(sheet)
   const heading = sheet.lines[at]?.cells.join()

@@ -27,7 +27,10 @@ const kindColumns = [
   ['isRestricted', 'restricted-view'],
 ] as const
 
-/** These columns may hold other values, such as a count or a reason. The plan ignores those cells, and any second yes. */
+/**
+ * The yes/no columns may hold other values, such as a count or a reason. The plan ignores those cells, as well as any yes
+ * after the first.
+ */
 export function unusedAnswersIn(entry: SeatListEntry): string[] {
   const yeses = kindColumns.filter(([column]) => saysYes(entry, entry[column]))
   const cells = [...kindColumns.map(([column]) => entry[column]), entry.isHouse]

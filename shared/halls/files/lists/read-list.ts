@@ -29,7 +29,7 @@ function partSharedNames(seats: DraftSection, reading: Reading): void {
 const hasLevels = (section: DraftSection) =>
   section.every(seat => seat.level) && section.some(seat => seat.level !== section[0]?.level)
 
-/** One seat listed in two zones is a mistake, but if half a zone's seats repeat, it is a separate section. */
+/** One seat listed in two zones is a mistake. But if half of a zone's seats are repeats, the zone is a separate section. */
 function countsAnew(section: DraftSection): boolean {
   const smallest = groupsOf(section, seat => seat.zone).reduce(
     (least, part) => Math.min(least, part.length),
@@ -45,7 +45,7 @@ function countsAnew(section: DraftSection): boolean {
 const skipsRows = (section: DraftSection) =>
   pairsOf(section).some(([a, b]) => a.zone !== b.zone && Number(b.row) - Number(a.row) > 2)
 
-/** Reads lists with one line for each seat, each row or each block of a row. A list may mix the three. */
+/** Reads lists that have one line per seat, per row or per block within a row. A list can mix all three. */
 export function readList(sheets: readonly Sheet[], reading: Reading): PlanDraft {
   const usualSection = (sheet: Sheet) => (sheets.length > 1 ? sheet.name : reading.names.section)
   const entries = sheets
@@ -99,7 +99,7 @@ export function readList(sheets: readonly Sheet[], reading: Reading): PlanDraft 
   return draft
 }
 
-/** The cells under known headings that the plan does not use, such as a price next to a zone. */
+/** The cells that have a known heading but are not used in the plan, such as a price next to a zone. */
 function unusedIn(entry: SeatListEntry, isPlaced: boolean): string[] {
   const { zone, price, row, table, x, y, kind, companionOf, door, level, hold, note, grade } = entry
   const cells = isStanding(entry)
@@ -127,7 +127,7 @@ const isStanding = (entry: SeatListEntry) =>
   capacityOf(entry) > 0 &&
   capacityOf(entry) <= 1_000_000
 
-/** A quantity without a row means either standing places or seats, as in a box. Boxes are asked about separately. */
+/** A quantity without a row means either standing places or seats, as in a box. Boxes get a separate question. */
 function settleQuantity(entry: SeatListEntry, reading: Reading): SeatListEntry[] {
   if (!isStanding(entry)) return [entry]
   const { section, quantity, line } = entry

@@ -35,7 +35,7 @@ function gistOf(text: string): string | number {
   return whole ? Number(`${whole}.${cents}`) : text.toLowerCase().replace(/\s|[.,;:]+$/g, '')
 }
 
-/** Normalises different spellings of a name or price to the first one. Different currencies are kept apart. */
+/** Replaces variant spellings of a name or price with the first spelling. Different currencies are kept apart. */
 export function settleSpellings(seats: readonly DraftSeat[], reading: Reading): void {
   for (const part of ['section', 'level', 'row', 'zone'] as const) {
     const written = groupsOf(

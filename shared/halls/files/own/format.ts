@@ -8,8 +8,8 @@ interface Codec {
 }
 
 /**
- * A spreadsheet would run these as formulas, trim them, or convert them to numbers or dates. They are escaped with a
- * leading apostrophe, as is text that already starts with one.
+ * Matches values that a spreadsheet would run as formulas, trim, or convert to numbers or dates. They are escaped with a
+ * leading apostrophe, as is text that already starts with an apostrophe.
  */
 const fragile = /^$|^[=+\-@'\s]|\s$|^0\d|^\d+[-/.,:e][-\d/.,:]+$|^\d{12,}$/i
 
@@ -40,7 +40,7 @@ const outline: Codec = {
       .map(point => point.trim().split(/\s+/).map(figure.read)),
 }
 
-/** The columns of our own CSV format after `record`, each with its field. Headings are always in English. */
+/** The columns that follow `record` in our own CSV format, each with its field. Headings are always in English. */
 export const columns = {
   section: ['section', text],
   row: ['row', text],

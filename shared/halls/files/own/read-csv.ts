@@ -16,7 +16,7 @@ const rowSchema = sections.element.shape.rows.element
 const seatSchema = rowSchema.shape.seats.element
 const records = ['zone', 'section', 'standing', 'fixture', 'row', 'seat', 'picture']
 
-/** Reads our own CSV verbatim, faults included, so that a draft round-trips unchanged. Lines added by hand may omit their id. */
+/** Reads our own CSV verbatim, faults included, so that a draft round-trips unchanged. Lines added by hand need no id. */
 export function readOwnCsv(sheet: Sheet, reading: Reading): HallPlan {
   const entries = entriesOf(sheet, reading)
   const all = (record: string) => entries.filter(entry => entry.record === record)

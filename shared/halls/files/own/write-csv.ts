@@ -7,8 +7,8 @@ import { columns, type PlanRecordFields } from './format'
 const cellLength = 30_000
 
 /**
- * Formats rows of cells as CSV. It starts with a byte order mark, without which some spreadsheets guess the wrong
- * encoding. Uses semicolons if the decimal mark is a comma, as spreadsheets expect.
+ * Formats rows of cells as CSV. The text starts with a byte order mark, because some spreadsheets otherwise guess the
+ * wrong encoding. Uses semicolons if the decimal mark is a comma, as spreadsheets expect.
  */
 export function csvText(lines: string[][], decimalMark: string): string {
   const { formatRow } = dsvFormat(decimalMark === ',' ? ';' : ',')

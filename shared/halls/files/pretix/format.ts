@@ -3,7 +3,7 @@ import type { Fixture } from '../../venue'
 
 /* The pretix format has no fields for some plan features, so the writer encodes them in names and colours. */
 
-/** The `zone_id` prefix of each section that we export, followed by its `areaId`. */
+/** For each section that we export, `zone_id` is this prefix followed by the section's `areaId`. */
 export const ourZone = 'ticketcd.'
 
 /** The pretix editor places seats 25 pixels apart. */

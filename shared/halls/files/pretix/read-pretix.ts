@@ -88,7 +88,10 @@ function seatsOf(row: PretixRow, zone: PretixZone & { name: string }, reading: R
   })
 }
 
-/** Seat positions should be relative to the row, but some programs write absolute ones. No two seats then share a position. */
+/**
+ * Seat positions should be relative to the row, but some programs write absolute positions. In such files, no two seats
+ * share a position.
+ */
 function areNested(found: readonly PretixSeat[], { size }: PretixPlan, reading: Reading): boolean {
   const spots = (points: readonly Point[]) => new Set(points.map(({ x, y }) => `${x} ${y}`)).size
   const seats = found.map(({ seat }) => seat)

@@ -16,7 +16,7 @@ const zero = inPixels(0, 0)
 
 /**
  * Writes a plan in the newest pretix format, which rejects unknown fields. A wheelchair space that replaces other seats
- * is omitted, because pretix would sell it together with them.
+ * is omitted, because pretix would sell both the space and the seats.
  */
 export function pretixJsonOf(plan: HallPlan, name: string): string {
   const categories = new Map(plan.zones.map(zone => [zone.name, zone.colour]))

@@ -9,7 +9,7 @@ import { drawRows } from './draw-rows'
 /** A section or a standing area that is still to be placed. */
 interface PlanElement {
   name: string
-  /** A sample seat, for its level and zone. */
+  /** A sample seat that supplies the level and zone. */
   seat?: DraftSeat | undefined
   points: readonly Point[]
   width: number
@@ -71,7 +71,7 @@ function pieceOf(name: string, points: readonly Point[], seat: DraftSeat | undef
 
 const widthOf = (band: readonly PlanElement[]) => band.reduce((sum, { width }) => sum + width + gap.x, -gap.x)
 
-/** Groups the sections that belong side by side: the same level, `Stalls left` and `Stalls right`, or the same category. */
+/** Groups the sections that belong side by side: those that share a level, a category or a name (`Stalls left`, `Stalls right`). */
 function tiersOf(pieces: readonly PlanElement[]): PlanElement[][] {
   const stemOf = ({ name }: PlanElement) =>
     sides.reduce((rest, side) => rest.replace(side, ''), folded(name)).trim()
@@ -85,7 +85,7 @@ function tiersOf(pieces: readonly PlanElement[]): PlanElement[][] {
   return byZone.length <= pieces.length / 4 ? byZone : [[...pieces]]
 }
 
-/** Splits a tier into bands of roughly equal width. Sections with a side in their name stay in one band. */
+/** Splits a tier into bands of roughly equal width. Sections named after a side, such as `left`, stay in one band. */
 function bandsOf(tier: readonly PlanElement[], widest: number): PlanElement[][] {
   const placeOf = (piece: PlanElement) => (sideOf(piece) < 0 ? 1 : sideOf(piece))
   if (tier.length <= sides.length) return [tier.toSorted((a, b) => placeOf(a) - placeOf(b))]

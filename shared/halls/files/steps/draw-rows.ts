@@ -9,7 +9,7 @@ const labelOf = ([seat]: NonEmptyRow) => seat.row
 const counted = (rows: readonly NonEmptyRow[]) => inNaturalOrder(rows, labelOf)
 const isSame = <T>(a: readonly T[], b: readonly T[]) => a.every((one, n) => one === b[n])
 
-/** The rows of each section in a list, starting at the stage. Asks if the list is not in natural order. */
+/** Sorts each section's rows, starting at the stage. Asks the user if the list is not in natural order. */
 function orderRows(seats: readonly DraftSeat[], reading: Reading): NonEmptyRow[][] {
   const sections = sectionsOf(seats).map(section => rowsOf(section))
   const unusual = sections.filter(rows => !isSame(rows, counted(rows)))
@@ -94,7 +94,7 @@ function drawRow(runs: readonly RowToDraw[], y: number, leavesGaps: boolean): vo
   move(runs.flat(), -(x + 1) / 2, 0)
 }
 
-/** If rows start at different numbers, align equal numbers behind each other, so that a wedge keeps its shape. */
+/** If rows start at different numbers, lines up seats with the same number, so that a wedge keeps its shape. */
 function alignByNumber(rows: readonly RowToDraw[], direction: 1 | -1): void {
   const starts = rows.flatMap(row => row.slice(0, 1).map(seat => direction * numberOf(seat) - seat.x))
   const lowest = new Set(

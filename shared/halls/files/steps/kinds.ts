@@ -4,7 +4,7 @@ import type { PlanAnswerTo, Reading } from '../reading'
 import { kindHintedBy, kindNamedBy } from '../words'
 import { leaveOut } from './labels'
 
-/** Up to this many values get their own question. The rest share one. */
+/** The maximum number of values that each get their own question. The rest share a single question. */
 const askedAtMost = 20
 
 const ordinary =
@@ -22,7 +22,8 @@ export const guessedMeaning = (text: string): PlanAnswerTo<'kind'> | undefined =
 /**
  * Marks seats according to a list's type column or a drawing's marks, and asks about each unclear value.
  * @param written the file's value for each seat
- * @param notes notes on other seats that hint at a type. A note may only mention the type, so each one is queried.
+ * @param notes notes on other seats that hint at a type. The mention may be incidental, so the user is asked about each
+ * note.
  */
 export function settleKinds(
   draft: PlanDraft,

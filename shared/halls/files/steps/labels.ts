@@ -25,7 +25,7 @@ export function leaveOut(draft: PlanDraft, seats: readonly DraftSeat[], reading:
   draft.seats = draft.seats.filter(seat => !unwanted.has(seat))
 }
 
-/** A repeated label is a duplicate of the same seat, unless the file shows two distinct seats, which the user must name. */
+/** Treats a repeated label as the same seat, unless the file shows two distinct seats. The user must then name them. */
 export function settleDoubles(draft: PlanDraft, reading: Reading): void {
   const doubles = groupsOf(draft.seats, seat =>
     `${seat.section}\n${seat.row}\n${seat.label}`.toLowerCase(),

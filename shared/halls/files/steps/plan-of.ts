@@ -90,7 +90,7 @@ function splitLargeSections(seats: readonly DraftSeat[], reading: Reading): void
   }
 }
 
-/** A seat keeps the file's id, unless another seat has it too or it is too long. */
+/** A seat keeps its id from the file, unless the id is too long or is shared with another seat. */
 function seatIdsOf(seats: readonly DraftSeat[], reading: Reading): Map<DraftSeat, string> {
   const newSeatId = newSeatIds()
   const ids = new Map<DraftSeat, string>()

@@ -5,7 +5,7 @@ import { boxOf, type DraftBounds, medianOf, move, Nearby, pairsOf } from '../geo
 import type { Reading } from '../reading'
 import { leaveOut } from './labels'
 
-/** Seats closer than this, in seat widths, overlap. */
+/** Two seats overlap if they are closer than this many seat widths. */
 const spot = 0.45
 const sectionGap = 4
 
@@ -32,7 +32,7 @@ export function toSeatWidths(draft: PlanDraft): void {
   for (const point of points) Object.assign(point, { x: (point.x - x) / unit, y: (point.y - y) / unit })
 }
 
-/** File order is correct for a curved row, unless it zigzags, as `1, 2, 3` does with odd numbers on the left. */
+/** Keeps the file order for a curved row, unless that order zigzags (as `1, 2, 3` does if odd numbers are on the left). */
 function asTheyStand(row: readonly DraftSeat[]): DraftSeat[] {
   const { left, top, right, bottom } = boxOf(row)
   const axis = right - left >= bottom - top ? 'x' : 'y'

@@ -1,7 +1,7 @@
 import { distance, type Point } from '../../seating-blocks'
 import { boxOf, medianOf, Nearby } from '../geometry'
 
-/* All distances here are in pitches. A pitch is the distance between two neighbouring seats. */
+/* All distances here are in pitches, where one pitch is the distance between two neighbouring seats. */
 const neighbourReach = 1.5
 const aisleReach = 14
 /** How far a seat across an aisle may deviate from the line of the row. */
@@ -9,7 +9,7 @@ const sidewaysAtMost = 0.55
 /** The cosine of the sharpest bend in a row. */
 const straightEnough = Math.cos(Math.PI / 5)
 
-/** The usual distance from a seat to the nearest one. @param size the width of a seat */
+/** The typical distance from a seat to its nearest neighbour. @param size the width of a seat */
 export function pitchOf(seats: readonly Point[], size: number): number {
   const nearby = new Nearby(4 * size, seats)
   const sample = seats.filter((_, n) => n % Math.ceil(seats.length / 500) === 0)
@@ -29,8 +29,8 @@ export function pitchOf(seats: readonly Point[], size: number): number {
  */
 export function findRows<T extends Point>(seats: readonly T[], pitch: number, back: Point): T[][] {
   const along = (point: Point) => point.x * back.x + point.y * back.y
-  // The ends of a semicircle point at the stage, so they need a weak preference for sideways links. Rows that are closer
-  // together than their seats need a strong one.
+  // Try both a strong and a weak preference for sideways links. A strong one suits rows that are closer together than
+  // their seats. A weak one suits a semicircle, whose ends point at the stage.
   const [rows = []] = [1, 0.1]
     .map(preference => {
       const chains = new Chains(seats)

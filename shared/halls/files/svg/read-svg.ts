@@ -85,7 +85,7 @@ function seatShapes(shapes: readonly SvgShape[]) {
   }
 }
 
-/** It is easy to paste a circle on top of itself, and some drawing programs export its fill and stroke separately. */
+/** Removes duplicate circles. They are easy to paste by accident, and some programs export fill and stroke separately. */
 function withoutCopies(drawn: readonly SvgShape[], size: number, reading: Reading): SvgShape[] {
   const nearby = new Nearby<SvgShape>(size / 4)
   const copies = new Set<SvgShape>()
@@ -100,7 +100,7 @@ function withoutCopies(drawn: readonly SvgShape[], size: number, reading: Readin
   return drawn.filter(shape => !copies.has(shape))
 }
 
-/** The largest shape without seats that is named or labelled as the stage. */
+/** The largest shape that is named or labelled as the stage and contains no seats. */
 function stageOf(shapes: readonly SvgShape[], seats: readonly SvgShape[]): Point[] | undefined {
   const captions = shapes.filter(({ tag, name }) => tag === 'text' && isStageWord(name))
   const isStage = ({ tag, name, groups, points }: SvgShape) =>

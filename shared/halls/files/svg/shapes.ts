@@ -22,7 +22,7 @@ export interface SvgShape extends Point {
   width: number
   height: number
   fill: string | undefined
-  /** Its id or title, or the content of a text element. */
+  /** The shape's id or title, or the content of a text element. */
   name: string
   /** The names of its enclosing groups, outermost first. */
   groups: readonly string[]
@@ -45,7 +45,7 @@ export function shapesOf(root: XmlElement): SvgShape[] {
   const shapes: SvgShape[] = []
   let visited = 0
   const visit = (element: XmlElement, outer: Inherited, usedAs?: string) => {
-    // `use` can refer to itself, or multiply a drawing without limit.
+    // A `use` element can refer to itself, or repeat a drawing without limit.
     if (++visited > elementsAtMost) throw new UnreadableFile('too-many-seats', seatsAtMost)
     if (outer.depth > depthAtMost) throw new UnreadableFile('broken')
     const { attributes } = element
@@ -163,7 +163,7 @@ function pointsAlong(path: string): Point[] {
       )
     })
   } catch {
-    // A browser draws nothing for a broken path either.
+    // Ignore a broken path, as a browser does.
     return []
   }
 }

@@ -2,7 +2,7 @@ import type { SheetLine } from '../../../files/sheet'
 import type { ColumnMapping } from '../column-looks'
 import type { ImportField } from '../fields'
 
-/** A table with the field of each column. */
+/** A table with each column mapped to a field. */
 export interface Matched {
   headings: readonly string[]
   match: ColumnMapping
@@ -22,7 +22,7 @@ export function withCells(
   return { ...line, cells: Array.from(next, cell => cell ?? '') }
 }
 
-/** Prepends the column, so that a row with too many cells still has too many. */
+/** Adds the column at the front, so that a row with too many cells can still be detected. */
 export const withColumn = (
   { headings, match, rows }: Matched,
   field: ImportField,

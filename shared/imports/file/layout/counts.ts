@@ -16,7 +16,7 @@ function ticketsIn(table: Matched, { cells }: SheetLine): number {
 
 /**
  * Under `Cancelled` or `Scanned`, `1` is a count rather than a yes if other rows have larger numbers. Otherwise the
- * manager is asked what it means for a party.
+ * manager is asked what `1` means for a party.
  */
 export function withOnesCounted(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'isCancelled', 'isScanned').map(n => ({

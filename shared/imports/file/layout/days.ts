@@ -4,7 +4,7 @@ import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 import { spread } from './times'
 
-/** The first date in `29 Dec - 3 Jan 2027` gets its year from the last. */
+/** In `29 Dec - 3 Jan 2027`, the year of the first date is derived from the second date. */
 function inYearUpTo(first: string, last: string): string {
   const end = dayIn(last, 'day-first') ?? ''
   const years = end ? [0, 1].map(back => Number(end.slice(0, 4)) - back) : []
@@ -36,7 +36,7 @@ function daysIn(cell: string): { start: string; end?: string }[] {
     .replace(/^\d\d?(\/\d\d?)+(?= \p{L}{3})/u, days => days.replaceAll('/', ', '))
     .split(betweenDays)
     .map(range => range.split(betweenEnds))
-  // Only the last date has the month, so read them backwards.
+  // Only the last date has the month, so read the dates backwards.
   let later: string | undefined
   for (const ends of listed.toReversed())
     for (const [n, day] of [...ends.entries()].reverse()) {

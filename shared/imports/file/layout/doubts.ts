@@ -9,7 +9,10 @@ import type { ImportQuestionId } from '../questions'
 import { type Reading, shortened } from '../reading'
 import { columnsOf, type Matched, withColumn } from './columns'
 
-/* No list of headings is complete, so an unread column may suggest that a row is invalid. The import preview then asks. */
+/*
+ * No list of headings is complete, so an unread column may suggest that a row is invalid. The import preview then asks
+ * the manager.
+ */
 
 interface AmbiguityRule {
   /** Words that cast doubt on a row, either in a cell or in the heading of a marked cell. */
@@ -19,7 +22,7 @@ interface AmbiguityRule {
   /** Headings under which "no" casts doubt on a row. */
   inFavour: RegExp
   question: ImportQuestionId
-  /** The field that answers are written to, except for the answer that leaves the row unchanged. */
+  /** The field that stores the answer, unless the answer leaves the row unchanged. */
   field: ImportField
   cells: Record<string, string>
 }
@@ -74,13 +77,13 @@ const opensSale =
   /^(onsale(from|date|at)?|(sales?|booking)(start|open)s?(date)?|verkaufs(start|beginn)|vorverkaufab)$/
 const endsConsent = /^(consent|gdpr|optin|permission)(expir\w+|ends?|validuntil|until)/
 const remarkAtMost = 80
-/** The placeholder for a block's title, and for a struck-through row of a kind that has no cancelled state. */
+/** The placeholder for a block's title. It also marks a struck-through row if the kind of list has no cancelled state. */
 const leftOut = 'left out'
-/** Other words that may accompany those words in a title. */
+/** Filler words that can appear in a title alongside the words that cast doubt. */
 const ofTitle =
   /\b(gift|vouchers|cards|customers|contacts|members|people|bookings|orders|tickets|seats|shows|dates|list|still|yet|or|and|to|be|asked|all|only|the|below|do not|contact|use|sell)\b/g
 
-/** Whether a row's only cell, such as `Used vouchers`, casts doubt on all rows below it. A name or a code does not. */
+/** Whether a row's only cell, such as `Used vouchers`, casts doubt on all rows below it. Names and codes never do. */
 function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boolean {
   const words = folded(cell)
   const left = (text: string) =>
@@ -90,7 +93,7 @@ function isTitleAgainst(cell: string, { against, titles }: AmbiguityRule): boole
   )
 }
 
-/** Strips the names of the venue's performances from a title, since they may contain any words. */
+/** Strips the names of the venue's performances from a title, because a name could contain any word. */
 const besideShows = (title: string, { venue }: Reading): string =>
   venue.performances.reduce((rest, { name }) => rest.replace(folded(name), ''), folded(title))
 
@@ -111,10 +114,10 @@ function ofCancelling(remark: string) {
     : { isInDoubt: true }
 }
 
-/** A yes, a date, an amount above 0, or any other word. */
+/** Whether a cell holds a yes, a date, an amount above 0, or any word other than a no. */
 const isMark = (cell: string) => !/^no/.test(flagIn(cell) ?? '') && /[\p{L}1-9✓✔]/u.test(cell)
 
-/** Returns a function that finds the objection, if any, that a cell under this heading raises about its row. */
+/** Returns a function that checks a cell under this heading and returns any objection to the cell's row. */
 export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Reading) {
   const { against, inFavour } = doubts[kind]
   const today = new Date(venue.nowMs).toISOString().slice(0, 10)
@@ -145,7 +148,7 @@ export function objectionsUnder(heading: string, kind: ImportKind, { venue }: Re
   }
 }
 
-/** Asks what each such remark means, and adds the answers as an extra column. @param titles the titles of the whole list */
+/** Asks what each doubtful remark means, and adds the answers as a new column. @param titles the titles of the whole list */
 export function withDoubtsSettled(
   kind: ImportKind,
   table: Matched,

@@ -48,7 +48,7 @@ export function withoutCents(table: Matched): Matched {
   return columns.length > 0 ? { ...table, rows: table.rows.map(converted) } : table
 }
 
-/** A column that the manager maps to the notes keeps its heading there. */
+/** If the manager maps a column to the notes, its heading is included in each note. */
 export function withNotesNamed(kind: ImportKind, table: Matched): Matched {
   const { headings } = table
   const columns = columnsOf(table, 'notes').filter(

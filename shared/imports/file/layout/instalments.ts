@@ -5,7 +5,7 @@ import { currencyIn, minorIn } from '../cells'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
-/** A list may repeat a booking in one row per payment. These are merged into the last row, with the total paid. */
+/** Merges a booking that has one row per payment into its last row, with the total paid. */
 export function withInstalmentsJoined(table: Matched, reading: Reading): Matched {
   const [orderAt = -1, paidAt = -1, totalAt = -1, priceAt = -1, countAt = -1, currencyAt = -1, soldAt = -1] =
     (['order', 'paidSum', 'total', 'price', 'quantity', 'currency', 'soldAt'] as const).map(

@@ -7,7 +7,7 @@ import { columnsOf, type Matched, withCells, withColumn } from './columns'
 const worded = (parts: ReturnType<typeof partyIn>) =>
   parts.map(({ count, priceName }) => `${count} x ${priceName}`).join(', ')
 
-/** Moves the merchandise in `2 x Adult, 1 x Programme` to the notes. A cell without tickets makes a merchandise row. */
+/** Moves the merchandise in `2 x Adult, 1 x Programme` to the notes. A row without tickets becomes a merchandise row. */
 export function withItemsApart(table: Matched, reading: Reading): Matched {
   const columns = columnsOf(table, 'quantity', 'priceName')
   const found = table.rows.map(row => {

@@ -6,7 +6,7 @@ import { columnsOf, type Matched, withCells } from './columns'
 
 const ofYesOrNo = /^(is[A-Z]\w+|no[A-Z]\w+|newsletter|post|telephone|presenters|spent|uses)$/
 
-/** If a column has no other marks, `x` means yes. Alongside ticks it means no, and alongside `Y` it is ambiguous. */
+/** `x` means yes if the column has no other marks, and no if it also has ticks. If it also has `Y`, `x` is ambiguous. */
 export function withCrosses(table: Matched): Matched {
   const isX = (cell = '') => /^[x×]$/i.test(cell)
   const crosses = table.match.flatMap((field, n): (readonly [number, string])[] => {

@@ -26,7 +26,7 @@ export function rowsByOrder(table: Matched): Map<string | number, SheetLine[]> {
   return byNumber
 }
 
-/** A list without prices may give an order's total in each of its rows or in only one. It is split across the tickets. */
+/** Splits an order's total across its tickets. A list without prices may give the total in every row or in only one. */
 export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
   const [[countAt = -1], [currencyAt = -1]] = [columnsOf(table, 'quantity'), columnsOf(table, 'currency')]
   const [sumAt] = [...columnsOf(table, 'total'), ...columnsOf(table, 'paidSum')]
@@ -44,7 +44,7 @@ export function withOrderSumsShared(table: Matched, reading: Reading): Matched {
     const currency = currencyIn(rows[0]?.cells[currencyAt] || cell) ?? reading.venue.currency
     return { currency, minor: other ? undefined : minorIn(cell, currency) }
   }
-  /** How many distinct ticket prices result if each total covers one of these groups of rows. */
+  /** The number of distinct ticket prices, assuming that each total covers one of these groups of rows. */
   const pricesIf = (groups: readonly (readonly SheetLine[])[]) =>
     new Set(
       groups.map(

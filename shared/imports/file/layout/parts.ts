@@ -8,7 +8,7 @@ import { dateParts, type ImportField, paymentParts } from '../fields'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells } from './columns'
 
-/** If all of a field's columns are parts of it, combines them into the first. */
+/** Combines a field's columns into the first one, if each of them holds only part of the value. */
 function joinedBy(
   table: Matched,
   field: ImportField,

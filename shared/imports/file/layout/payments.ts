@@ -23,7 +23,7 @@ export function withWaysApart(table: Matched): Matched {
   })
   if (!said.some(Boolean)) return table
   const rows = table.rows.map((row, n) => (said[n] ? withCells(row, [[at, said[n].paid]]) : row))
-  // In a price column, a method given in some rows implies nothing about the rows without one.
+  // In a price column, a payment method in some rows says nothing about the other rows.
   return withColumn(
     { ...table, rows },
     table.match[at] === 'total' ? 'notes' : 'paidBy',
@@ -82,7 +82,7 @@ export function withEachApart(table: Matched): Matched {
   )
 }
 
-/** A list may repeat the order's paid or outstanding amount beside each ticket's price. It is then split across the tickets. */
+/** A list may repeat the order's paid or outstanding amount beside each ticket's price. That amount is split across the tickets. */
 export function withPaymentsShared(table: Matched, reading: Reading): Matched {
   const [priceAt = -1, countAt = -1, currencyAt = -1] = (['price', 'quantity', 'currency'] as const).map(
     field => columnsOf(table, field)[0],

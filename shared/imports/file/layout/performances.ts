@@ -76,7 +76,7 @@ export function withTimeOfDayApart(table: Matched): Matched {
   return withColumn({ ...table, rows }, 'time', (_, n) => words[n]?.word ?? '')
 }
 
-/** If the performance already has a date, a plain `Date` column that matches none of its dates is the date of sale. */
+/** If the performance's date is already known, a plain `Date` column that never matches it holds the date of sale. */
 export function withDayOfSale(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [dayAt = -1]] = [columnsOf(table, 'event'), columnsOf(table, 'start')]
   if (!/^(date|datum)$/i.test(table.headings[dayAt] ?? '') || table.match.includes('soldAt')) return table
@@ -106,7 +106,7 @@ export function withDatesApart(table: Matched, { venue }: Reading): Matched {
   return withColumn({ ...table, rows }, 'start', (_, n) => partsAt(n)?.date ?? '')
 }
 
-/** A merchandise row may have the item's name in the show column. It then belongs to the show above. */
+/** A merchandise row may have the item's name in the show column. Such a row belongs to the show in the row above. */
 export function withArticlesApart(table: Matched, { venue }: Reading): Matched {
   const [[eventAt = -1], [nameAt]] = [columnsOf(table, 'event'), columnsOf(table, 'priceName')]
   const placed = columnsOf(table, 'start', 'seat', 'barcode')

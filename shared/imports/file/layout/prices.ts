@@ -1,7 +1,7 @@
 import type { SheetLine } from '../../../files/sheet'
 import { columnsOf, type Matched, withCells } from './columns'
 
-/** A programme may have one row per price for a performance. No single one is the price, so each row gets them all. */
+/** A programme may list a performance once per price. None of them is its only price, so each row gets all the prices. */
 export function withPricesTogether(table: Matched): Matched {
   const [at = -1] = columnsOf(table, 'price')
   const naming = columnsOf(table, 'name', 'production', 'start', 'time', 'location')

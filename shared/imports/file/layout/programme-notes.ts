@@ -10,7 +10,10 @@ const daysOff = new RegExp(
   'i',
 )
 
-/** Performances have no notes, so the import preview lists them. A note such as `Dark Wed` is applied to the run's dates. */
+/**
+ * Lists the notes in the import preview, because performances cannot store them. A note such as `Dark Wed` is applied to
+ * the run's dates.
+ */
 export function withNotesListed(table: Matched, reading: Reading): Matched {
   const [[dayAt = -1], [nameAt = -1]] = [columnsOf(table, 'start'), columnsOf(table, 'name', 'production')]
   const notes = columnsOf(table, 'notes')

@@ -8,7 +8,7 @@ interface Repeated {
   needs: ImportField[]
   when: ImportField[]
   fields: ImportField[]
-  /** Empty cells could also mean unknown, so the manager must decide. */
+  /** An empty cell could also mean that the value is unknown, so the manager must decide. */
   isInDoubt?: true
 }
 
@@ -20,7 +20,7 @@ export const ofOrder: Repeated = {
   when: ['order', 'soldAt', ...buyer, ...performance],
   fields: ['order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer, ...performance],
 }
-/** A title gives each row its performance. Without order numbers, a row without a name may be a sale at the door. */
+/** For rows whose performance comes from a title. Without order numbers, a row with no name may be a sale at the door. */
 export const ofOrderUnderTitle: Repeated = {
   ...ofOrder,
   needs: ['order'],
@@ -46,7 +46,7 @@ export const ofProduction: Repeated = {
 
 export const ofDay: Repeated = { needs: ['time'], when: ['start'], fields: ['start'], isInDoubt: true }
 
-/** The rows that the manager has confirmed are the same as the row above. */
+/** The rows that, according to the manager, are the same as the row above. */
 const filled = new WeakSet<SheetLine>()
 
 export function filledDown(
@@ -89,7 +89,10 @@ export function filledDown(
   return { ...table, rows }
 }
 
-/** A row that repeats its performance without order details may belong to the order above. With a barcode, it usually does. */
+/**
+ * A row that repeats its performance but has no order details may belong to the order above, and usually does if it has a
+ * barcode.
+ */
 export function withOrdersContinued(table: Matched, reading: Reading): Matched {
   const [[orderAt = -1], [codeAt = -1]] = [columnsOf(table, 'order'), columnsOf(table, 'barcode')]
   const ofWhole = columnsOf(table, 'order', 'soldAt', 'status', 'isPaid', 'paidBy', ...buyer)

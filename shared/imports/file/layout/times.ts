@@ -3,7 +3,7 @@ import { dayIn, timeIn } from '../dates'
 import type { Reading } from '../reading'
 import { columnsOf, type Matched, withCells, withColumn } from './columns'
 
-/** Splits `8-10pm` into a start and an end. Any other text is a start. */
+/** Splits `8-10pm` into a start and an end. Any other text is treated as a start time. */
 function spanIn(text: string): { start: string; end?: string } {
   const [from = '', to = '', more] = text.split(/ ?[-–] ?| (?:to|till|until|bis) /i)
   if (/^midnight$/i.test(to)) return spanIn(`${from}-12am`)
@@ -15,7 +15,7 @@ function spanIn(text: string): { start: string; end?: string } {
   const start = [from + half, `${from}am`].map(timeIn).find(time => half && time && time < end)
   // `11-1am` begins in the evening.
   const evening = /^a/i.test(half) ? timeIn(`${from}pm`) : undefined
-  // Adding `am` avoids asking whether this start is in the evening.
+  // Add `am`, so that the manager is not asked whether this start is in the evening.
   return { start: start?.replace(/^(0[1-9]|1[01]):\d\d$/, '$&am') ?? evening ?? from, end }
 }
 
@@ -68,7 +68,7 @@ export function withDoorsApart(table: Matched): Matched {
   const times = table.rows.map(({ cells }) => {
     const [first, last] = [doorsFirst, doorsLast].map(pattern => pattern.exec(cells[at] ?? ''))
     const [start, doors] = first ? [first[3], first[1] ?? first[2]] : [last?.[1], last?.[2]]
-    // In `7 for 7.30pm`, both are in the evening.
+    // In `7 for 7.30pm`, both times are in the evening.
     return (
       start && doors && { start, doors: /\p{L}/u.test(doors) ? doors : doors + (/[ap]m$/i.exec(start) ?? '') }
     )
@@ -89,7 +89,7 @@ const only = new RegExp(
   `^(?:every (${weekdays})|(${plurals})),? (?:from )?|,? \\(?(?:(${weekdays}) only|(${plurals}))\\)?$`,
   'i',
 )
-/** Without one of these symbols or words, the time in `7.30pm (Sat 2.30pm)` could replace the evening show. */
+/** Requires a word or symbol that marks an extra show. In `7.30pm (Sat 2.30pm)`, the Saturday time could be a replacement. */
 const besides = new RegExp(
   `^(.+?),? (?:(?:[&+]|and|plus) (${weekdays})(?: mat\\w*)?|(?:\\(|(?<=, ))(?:[&+] |also |plus )?(${weekdays}) mat\\w*) (${clocks})\\)?$`,
   'i',
@@ -173,7 +173,7 @@ export function spread(
   const rows = table.rows.flatMap(row => {
     const spans = spansIn(row)
     if (spans.length === 0) return { row, end: '' }
-    // The old system's id can identify only one of them.
+    // The old system's id can identify only one of the resulting performances.
     const emptied = [...columns, ...(spans.length > 1 ? columnsOf(table, 'oldId') : [])]
     return spans.map(({ start, end = '' }) => ({
       row: withCells(

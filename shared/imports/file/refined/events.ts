@@ -47,7 +47,7 @@ export function refineEvents(table: ColumnSamples, match: ColumnMapping): void {
     const best = ranks.find(rank => rivals.some(n => rank.test(headings[n] ?? '')))
     if (best === showings) continue
     const winner = rivals.find(n => best?.test(headings[n] ?? '')) ?? rivals[0]
-    // Keep a competing column if it fills gaps in the best one. The first non-empty cell is used.
+    // Keep a competing column if it fills gaps in the best column. The first non-empty cell is used.
     const fillsGaps = (n: number) => table.rows.some(({ cells }) => cells[n] && !cells[winner ?? -1])
     for (const n of rivals) if (n !== winner && !fillsGaps(n)) match[n] = ''
   }

@@ -2,7 +2,10 @@ import { sum } from '../../../orders/worth'
 import { type ColumnSamples, mostAre, plain, sampleRows } from '../column-looks'
 import { headingsOf } from '../fields'
 
-/** Columns such as `Adults` and `Children` are head counts if another holds their total. @returns them and the total column */
+/**
+ * Columns such as `Adults` and `Children` are head counts if another column holds their total.
+ * @returns the head count columns and the total column
+ */
 export function headCountIn(table: ColumnSamples): { people: number[]; totalAt: number } {
   const headings = table.headings.map(plain)
   const people = headings.flatMap((heading, n) => (headingsOf.tickets.people.test(heading) ? n : []))

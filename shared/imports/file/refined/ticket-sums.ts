@@ -45,8 +45,8 @@ export function refineDiscounted(table: ColumnSamples, match: ColumnMapping): vo
 }
 
 /**
- * If there is a commission column, an amount may be what the agency passes on. That is ruled out if a row with commission
- * shows the full price as its amount.
+ * Whether an amount may be what the agency passes on after commission. This requires a commission column, and is ruled
+ * out if any row with commission shows the full price as its amount.
  */
 export function isNetOfCommission(
   { headings, rows }: ColumnSamples,
@@ -74,7 +74,7 @@ export function matchDiscount(table: ColumnSamples, match: ColumnMapping): void 
 
 const paidPrice = /^(?=.*\b(paid|sold|actual|final|charged|sale)\b)(?=.*\b(price|charged)\b)/
 
-/** Prefers the price paid to the face value if it is lower. A higher price paid includes fees. */
+/** Uses the price paid if it is lower than the face value. If it is higher, it includes fees. */
 export function preferPricePaid(table: ColumnSamples, match: ColumnMapping): void {
   const isPaid = (n: number) => paidPrice.test(wordsIn(table.headings[n] ?? ''))
   const at = match.findIndex((field, n) => field === 'price' && !isPaid(n))
@@ -104,7 +104,7 @@ export function preferWholePayment({ headings }: ColumnSamples, match: ColumnMap
     for (const n of parts) match[n] = ''
 }
 
-/** Prefers the ticket amount, or the total if there is a discount, tax or fee, because a subtotal excludes them. */
+/** Prefers the ticket amount. If there is a discount, tax or fee, prefers the total, because a subtotal excludes them. */
 export function preferTotal({ headings }: ColumnSamples, match: ColumnMapping): void {
   const sums = match.flatMap((field, n) => (field === 'total' ? n : []))
   const isAdjusted =

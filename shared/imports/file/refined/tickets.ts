@@ -144,7 +144,8 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
       match[at] = 'total'
   }
   if (!match.includes('price')) refineDiscounted(table, match)
-  // Agencies give every customer a voucher. Vouchers used as payment appear in only some rows.
+  // An agency gives every customer a voucher that identifies the order. Vouchers used as payment appear in only some
+  // rows.
   const voucherAt = headings.findIndex(
     (heading, n) =>
       /^voucher(no|number|ref)?$/.test(heading) &&
@@ -160,11 +161,11 @@ export function refineTickets(table: ColumnSamples, match: ColumnMapping): void 
   if (number >= 0 && !match.includes('barcode')) match[number] = 'barcode'
 }
 
-/** Such as `1, 2, 1`. */
+/** Detects numbering that restarts in each order, such as `1, 2, 1`. */
 const countsWithinOrders = (cells: readonly string[]) =>
   cells.every(cell => /^\d\d?$/.test(cell)) && cells.filter(cell => cell === '1').length > 1
 
-/** The ticket count may be under `Total`, or under `Seats` if every amount equals that count times the same price. */
+/** The ticket count may be under `Total`. It may also be under `Seats`, if dividing each amount by it gives the same price. */
 function refineCounts(table: ColumnSamples, match: ColumnMapping): void {
   if (match.includes('quantity')) return
   const { totalAt } = headCountIn(table)

@@ -28,8 +28,8 @@ function rangeIn(cell: string, tickets: number): string[] {
 }
 
 /**
- * A barcode may contain a space, slash or hyphen, so split only if that gives one code per ticket and the codes are long
- * or close in sequence.
+ * Splits a cell into barcodes. A single barcode can contain a space, slash or hyphen, so the cell is split only if this
+ * gives one code per ticket and the codes are long or close in sequence.
  */
 export function codesFor(cell: string, tickets: number): string[] {
   if (noCode.test(cell) || tickets < 2) return codesIn(cell)

@@ -93,8 +93,7 @@ export const ticketReader: RowReader<'tickets', TicketSaleEntry> = {
           throw Object.assign(error, {
             sale: { ...sale, performance: nameOf(row), tickets: 0, minor: -sale.minor },
           })
-        // A cancelled row occupies no seat, so errors in it are ignored unless it may cancel a ticket from an earlier
-        // import.
+        // A cancelled row occupies no seat, so ignore its errors unless it could cancel a ticket from an earlier import.
         if (state === 'cancelled' && reading.venue.hasOldTickets && error.reason !== 'no-performance')
           throw error
         if (state === 'cancelled') return void reading.ask('cancelled', sale.performance)

@@ -16,7 +16,7 @@ export const notesDebt = (note: string): boolean =>
 
 /** Reads an unpaid row's deposit from its note, if the manager agrees. The rows of an order may repeat the same note. */
 export function notedDeposits(reading: Reading) {
-  /** For each order's note, the amount owed that is still to be spread over its remaining rows. */
+  /** For each order's note, the outstanding amount that has not yet been spread over the order's remaining rows. */
   const owed = new Map<string, number | undefined>()
   return (
     row: Row<'tickets'>,

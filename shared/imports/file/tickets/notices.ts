@@ -73,7 +73,7 @@ export function noteWhatComes(reading: Reading, { row, entry, meant, shown, hasS
   else if (!order.at && !agency) reading.ask('undated', '')
 }
 
-/** Reports a single-ticket row whose total exceeds its price plus fees, unless the total may cover other rows of the order. */
+/** Reports a single-ticket row whose total exceeds its price plus fees, unless the total could include other rows of the order. */
 export function higherTotals(reading: Reading, rows: readonly TicketNoticeRow[]) {
   const orderOf = (row: TicketNoticeRow) => row.text('order') ?? nameIn(row)
   const counts = new Map<string, number>()

@@ -55,7 +55,7 @@ export function otherDayOf(
   return at && at !== order.at && (!order.at || dayOf(at) !== dayOf(order.at)) ? at : undefined
 }
 
-/** All rows of an order get the same object. Rows without an order number are grouped by buyer and performance or package. */
+/** Gives all rows of an order the same object. Rows without an order number are grouped by buyer and performance or package. */
 export function orderFinder(reading: Reading) {
   const orders = new Map<string, SaleToGroup['order']>()
   /** The telephone numbers of the people who share a name and a performance. */

@@ -7,7 +7,7 @@ import type { Reading } from '../reading'
 import { Rejection } from '../rejection'
 import type { Row } from '../row'
 
-/** The performance that rows refer to. For a new one, `is` stays unset until the first row shows which plan it needs. */
+/** The performance that rows refer to. For a new performance, `is` is unset until the first row shows which plan it needs. */
 export interface Meant {
   is?: ImportEntry<'tickets'>['performance']
   name: string
@@ -15,7 +15,7 @@ export interface Meant {
   areas: readonly VenueArea[]
   currency?: string
   status?: string | undefined
-  /** The original start of a postponed performance, if the row does not give the new one. */
+  /** The original start of a postponed performance. Absent if the row gives the new start. */
   soldFor?: string | undefined
   prices?: readonly number[] | undefined
   agencies: readonly string[]
@@ -53,7 +53,7 @@ const minuteOf = (at: string) => Math.floor(Date.parse(at) / 60_000)
 
 const [ofDaytime, ofEvening] = [/^(mat|afternoon|morning|nachm|vorm)/i, /^(eve|night|abend)/i]
 
-/** Whether a start time matches a word such as `Mat` or `Evening`. Any other text matches every time. */
+/** Whether a start time matches a word such as `Mat` or `Evening`. Always true for any other text. */
 const fitsWord = (text = '', localStart: string) =>
   !(localStart.slice(11) < '17:00' ? ofEvening : ofDaytime).test(text)
 

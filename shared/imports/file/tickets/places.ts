@@ -8,13 +8,13 @@ import { type SeatDescription, seatsLike } from './seats'
 export const articles =
   /\b(program(me|mheft)?s?|merch\w*|shirt|parking|drinks?|donation|spende|fees?|gebuhr|shipping|postage|versand|levy|ice cream|wine|prosecco|membership|gift (card|voucher)|insurance|protection|cloakroom|garderobe|delivery|commission|raffle|^p p$|surcharge|handling|^gift aid$|^vat$|round up|^deposit$|supper|meal)\b/
 
-/** Such as `Adult incl. programme`. */
+/** Matches an item that includes a ticket, such as `Adult incl. programme`. */
 const withTicket = /\b(adult|child|conc\w*|admission|entry|incl?|including|inkl|with|mit|no|plus|ohne)\b|\+/i
 
-/** The areas offered by the first question about each text. */
+/** For each text, the areas that were offered the first time the manager was asked about it. */
 const askedFor = new WeakMap<Reading, Map<string, string>>()
 
-/** A new performance uses the first plan that contains its first seat. Otherwise it gets one standing place per ticket. */
+/** A new performance uses the first plan that contains its first seat. If there is none, it gets one standing place per ticket. */
 export function plan(
   { venue }: Reading,
   meant: Meant,
@@ -69,7 +69,7 @@ const rulesOut = /\b(not?|but|except|avoid|never|can ?t|cannot|unable|nicht|kein
 /** The part of a request before any negation, such as `not`. */
 const wanted = (text: string) => folded(text).replace(rulesOut, '')
 
-/** The section requested by a text. If the text only excludes sections, returns the first remaining one. */
+/** The section that a text requests. If the text only rules out sections, returns the first section that is left. */
 function sectionWished(areas: readonly VenueArea[], text: string): VenueArea | undefined {
   const sections = areas.filter(({ sectionId }) => sectionId)
   const namedIn = (words: string) => sections.filter(({ name }) => ` ${words} `.includes(` ${folded(name)} `))

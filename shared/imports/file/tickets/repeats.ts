@@ -22,7 +22,7 @@ function joinParty(tickets: RepeatedSaleEntry['tickets'], partyCode: string | un
 /** Detects rows that duplicate an earlier row. Additional tickets with an earlier row's barcode join that row's party. */
 export function repeatFinder(reading: Reading) {
   const seen = new Set<string>()
-  /** The tickets of the first row with a barcode, in each order and performance. */
+  /** For each order and performance, the tickets of the first row that has a barcode. */
   const firstWith = new Map<string, RepeatedSaleEntry['tickets']>()
   return (
     { order, state, tickets }: Pick<RepeatedSaleEntry, 'order' | 'state' | 'tickets'>,

@@ -33,7 +33,7 @@ export function rowWished(row: Row<'tickets'>, areas: readonly VenueArea[], { se
   return other ? undefined : found
 }
 
-/** If a row mentions a wheelchair, its first ticket needs a wheelchair space and its second the companion seat. */
+/** If a row mentions a wheelchair, its first ticket needs a wheelchair space and its second needs the companion seat. */
 export function needsOf(row: Row<'tickets'>, n: number) {
   const said = [...row.all('seat'), ...row.all('priceName'), ...row.all('area')].join()
   if (!/wheel ?chair|rollstuhl/i.test(said)) return undefined

@@ -11,8 +11,8 @@ const isOn = (one: ReversibleTicket, other: ReversibleTicket) =>
   one.areaId === other.areaId && one.slot === other.slot
 
 /**
- * Finds the tickets in a sale that a return refers to: by barcode, then by seat, and otherwise the last ones, since those
- * have no barcode. Returns undefined unless all are found.
+ * Finds the tickets in a sale that a return refers to, first by barcode and then by seat. Failing that, takes the last
+ * tickets, because they have no barcode. Returns undefined unless all the tickets are found.
  */
 function meantOf(
   sale: ReversibleSale,
@@ -35,7 +35,7 @@ function meantOf(
   return found.length === returned.length ? found : undefined
 }
 
-/** The remaining tickets keep the party's barcode. @returns the removed tickets */
+/** Removes tickets from a sale. The remaining tickets keep the party's barcode. @returns the removed tickets */
 function takeFrom(
   sale: ReversibleSale,
   gone: ReversibleTicket[],
@@ -87,7 +87,7 @@ function settle({ entry, name }: Return, sales: readonly ReversibleSale[], readi
 
 const takesBack = /refund|return|cancel|storno|rückgabe|erstatt/i
 
-/** Lookup keys for a row: its order, then its buyer or ticket, because a refund may have its own order number. */
+/** A row's lookup keys. The order comes first, then the buyer or ticket, because a refund may have its own order number. */
 function keysOf({ performance, order, tickets: [first] }: ReversibleSale): string[] {
   const of = typeof performance === 'string' ? performance : `${performance.name} ${performance.start}`
   const ticket = first?.code ?? (first?.slot !== undefined && `${first.areaId} ${first.slot}`)
@@ -99,7 +99,7 @@ function keysOf({ performance, order, tickets: [first] }: ReversibleSale): strin
 /** In a transaction list, a return or negative row reverses tickets from another row or an earlier file. */
 export function openReversals(reading: Reading) {
   const sales = new Map<string, ReversibleSale[]>()
-  /** Returns with no matching sale above them. The file may be sorted newest first. */
+  /** The returns that have no matching sale above them, since the file may be sorted newest first. */
   const waiting = new Map<string, Return[]>()
   const counts = new Map<string, number>()
   return {

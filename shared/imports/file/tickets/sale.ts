@@ -39,7 +39,7 @@ type TicketSaleRow = Row<'tickets'>
 const feeRow =
   /^((booking|transaction|service|handling|card|restoration|theatre|venue|facility) )?(fees?|levy)$|^\p{L}*gebühr$/iu
 
-/** Such as `Ann Lee +2`. */
+/** Matches a name with companions, such as `Ann Lee +2`. */
 const withOthers =
   /\p{L}[ (]*(\+| [x×]| \() ?\d\d?\)?$| (&|and|\+) (guests?|friends?|partner|wife|husband|family)$/u
 
@@ -262,7 +262,7 @@ export function saleReader(
   }
 }
 
-/** Decides the status of a booking that is still unpaid after its performance. */
+/** Determines the status of a booking that is still unpaid after its performance. */
 function afterwards(reading: Reading, example: string, hasDeposit: boolean): ParsedSale['state'] {
   return ({ 'leave-out': 'cancelled', owed: 'unpaid', paid: 'paid' } as const)[
     reading.askAbout('unpaid-past', example, { isInDoubt: hasDeposit })

@@ -35,19 +35,22 @@ const onlyNear =
 
 const rangeAtMost = 100
 
-/** Separates seats in different rows. It follows `A1` or `A 1-3` and precedes a word that does not continue that seat. */
+/**
+ * Matches the separator between seats in different rows. It comes after `A1` or `A 1-3`, and before a word that is not
+ * part of the same seat.
+ */
 const betweenRows =
   /(?<=(?:^|\P{L})\p{L}{1,2} ?\d+(?: ?[-–,&+/] ?\d+)*)(?: ?[,;+&/\n] ?| and | und )(?!(?:rows?|seats?|reihe|platz|sitz)\b)(?=\p{L}[\p{L} ]*\d)/iu
 
-/** Such as `B5-9 (not 7)`. */
+/** Matches a range with exceptions, such as `B5-9 (not 7)`. */
 const leavingOut =
   /([a-z]{0,2})(\d+) ?[-–] ?\1?(\d+),? \(?(?:but not|not|except|excl\.?|ohne) ((?:\1?\d+(?:, ?| ?& ?| and | or )?)+)\)?$/i
 
 const usualSection =
   '(?:(?:front|rear|dress|upper|grand) )?(?:stalls|circle|balcony|gallery|parkett|rang|balkon)'
-/** Such as `C5-6 Stalls`. */
+/** Matches seats followed by their section, such as `C5-6 Stalls`. */
 const sectionLast = new RegExp(`^([a-z]{1,2} ?\\d+(?: ?[-–,&] ?[a-z]{0,2}\\d+)*),? (${usualSection})$`, 'i')
-/** The space in `Stalls G1 Circle A1`. */
+/** Matches the space before `Circle` in `Stalls G1 Circle A1`. */
 const beforeSection = new RegExp(`(?<=\\d) (?=${usualSection} [a-z]{1,2} ?\\d)`, 'gi')
 
 /** Splits `Circle D1-2, E3 to E4` into `Circle D1-2` and `Circle E3-E4`. Remarks in brackets are dropped. */
@@ -176,7 +179,7 @@ export const seatText = ({ area, row, seat }: SeatDescription): string =>
 
 const indexed = new WeakMap<readonly VenueRow[], Map<string, number>>()
 
-/** The slots of a section, by `row seat` and by `#id`. */
+/** The slots of a section, keyed by `row seat` and by `#id`. */
 function slotsOf({ sections }: VenueTerms, { sectionId = '' }: VenueArea): Map<string, number> {
   const rows = sections[sectionId] ?? []
   const slots =
@@ -209,7 +212,7 @@ export function seatsLike(
 /** The answer key that identifies a row of the plan. */
 export const rowKey = ({ areaId }: VenueArea, { label }: VenueRow): string => `${areaId}/${labelKey(label)}`
 
-/** Finds a seat on a plan, and asks if its area or row is unknown. @returns no seat if any available seat will do */
+/** Finds a seat on a plan, asking if its area or row is unknown. Returns no seat if any available seat will do. */
 function seatOnPlan(
   reading: Reading,
   all: readonly VenueArea[],

@@ -12,7 +12,7 @@ import { notesDebt } from './noted-deposits'
 
 type ImportedSaleState = ImportEntry<'tickets'>['state']
 
-/** Order matters, because earlier patterns contain later ones (`unpaid` contains `paid`). */
+/** Order matters, because some words contain others (`unpaid` contains `paid`). */
 const words: [ImportedSaleState, RegExp][] = [
   [
     'cancelled',
@@ -52,7 +52,7 @@ export const isCalledPartPaid = (row: Row<'tickets'>): boolean =>
 export const isPartRefunded = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => partRefunded.test(joined(cell)))
 
-/** In a transaction list, such a row reverses an earlier one. */
+/** Whether the row reverses an earlier row in a transaction list. */
 export const isReturn = (row: Row<'tickets'>): boolean =>
   row.all('status').some(cell => /^(return|refund|cancel+ation|storno|ruckgabe)$/.test(joined(cell)))
 
@@ -81,12 +81,12 @@ export function stateIn(cell: string): ImportedSaleState | undefined {
   return found.length === 1 && harmless.test(rest) ? found[0]?.[0] : undefined
 }
 
-/** Other statuses, such as `Confirmed`, only mean that the booking is valid. */
+/** Statuses that imply payment. Others, such as `Confirmed`, only mean that the booking is valid. */
 const saysPaid = /paid|bezahlt|collected|abgeholt|check|used|scanned/
-/** Any other payment method is shown to the manager. */
+/** The usual payment methods. Any other method is shown to the manager. */
 const plainWay =
   /^(cash|(credit|debit|gift|bank)?(card|voucher)|visa(debit)?|mastercard|maestro|amex|che(ck|que)|chq|bacs|(bank)?transfer|paypal|stripe|sumup|online|web|comp(limentary)?|free|bar|ec(karte)?|karte|uberweisung|uberwiesen)$/
-/** The method may be followed by a date or reference number, but not an amount. A split payment lists several methods. */
+/** A date or reference number can follow the method, but an amount cannot. A split payment lists several methods. */
 export const isPlainWay = (cell: string): boolean =>
   !isQueried(cell) &&
   cell
@@ -174,7 +174,7 @@ function saidBeside(row: Row<'tickets'>, reading: Reading): string[] {
   ].flatMap(state => state || [])
 }
 
-/** If columns disagree, cancelled wins over unpaid, and unpaid over paid. `worthOf` returns the tickets' total price. */
+/** If columns disagree, the order of precedence is cancelled, unpaid, paid. `worthOf` returns the tickets' total price. */
 export function stateOf(row: Row<'tickets'>, reading: Reading, worthOf: () => number): ImportedSaleState {
   const meaning = (about: string) => reading.askAbout('status', exampleOf(row), { about }).answer
   const { isCertain, unclear } = row.cancellation()

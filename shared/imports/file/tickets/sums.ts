@@ -13,7 +13,7 @@ type TicketAmountRow = Row<'tickets'>
 const currencyOf = (row: TicketAmountRow, usual?: string) =>
   row.currency(row.text('price') ?? row.text('total') ?? row.text('paidSum'), usual)
 
-/** These headings show that a price is per ticket. A price that had `each` in its cell has an empty heading. */
+/** Whether the heading shows that the price is per ticket. The heading is empty if the price's cell contained `each`. */
 const saysEach = (row: TicketAmountRow) =>
   /^$|each|unit|per (ticket|seat|person)|einzel/i.test(row.headed('price')[0]?.heading ?? '-')
 
@@ -61,7 +61,10 @@ function discountsSaid(
   return [0, minor, minor * tickets]
 }
 
-/** Prices look like row totals if dividing them by the ticket count gives fewer distinct values, or a single ticket's price. */
+/**
+ * Prices look like row totals if dividing them by the ticket count gives fewer distinct values, or gives the price of a
+ * single ticket.
+ */
 function looksLikeTotals(rows: readonly TicketAmountRow[]): boolean {
   const [whole, divided, single, shares] = [
     new Set<number>(),
@@ -162,13 +165,13 @@ export function sumFinder(reading: Reading, rows: readonly TicketAmountRow[]) {
       (paidSoFar === undefined && price !== undefined
         ? undefined
         : (paidSoFar ?? 0) + outstanding || undefined)
-    // A ticket is worth its price, so exclude any fee on top, as for single-ticket rows.
+    // A ticket is worth only its price, so exclude any added fee, as is done for single-ticket rows.
     const overMinor = (total ?? 0) - (price ?? 0) * tickets
     const feeMinor = sum(row.all('fee').map(cell => minorIn(cell, currency) ?? 0))
     const offs = price ? discountsSaid(row, price, tickets, currency) : []
     const onTopMinor = [feeMinor, feeMinor * tickets].find(fee => fee > 0 && offs.includes(fee - overMinor))
     const isFeeOnTop = onTopMinor !== undefined
-    // If there is a discount whose amount is not given, the price cannot show whether the total includes the fee.
+    // If a discount's amount is not given, the price does not reveal whether the total includes the fee.
     const mayHaveFee =
       price === undefined
         ? total && (given ?? !listed)
@@ -233,7 +236,7 @@ export function paidOf(
   return part !== undefined && part >= 0 && part < minor ? part : undefined
 }
 
-/** A party's total is split evenly between its tickets, except free ones. `names` holds the first tickets' price names. */
+/** Splits a party's total evenly between its tickets, skipping free ones. `names` holds the price names of the first tickets. */
 export function evenWeights(tickets: number, names: readonly string[]): number[] {
   const weights = Array.from({ length: tickets }, (_, n) => Number(!namesFreePrice(names[n] ?? '')))
   return weights.includes(1) ? weights : weights.map(() => 1)
@@ -279,7 +282,7 @@ export const hasOrderSum = (row: TicketAmountRow, { questions }: Reading): boole
   !row.has('price') &&
   (!row.has('order') || row.text('order') !== undefined)
 
-/** The amount paid, with its heading, if it exceeds the row's tickets and fees. */
+/** The amount paid and its column heading, if the amount exceeds the cost of the row's tickets and fees. */
 export function overpaidIn(
   row: TicketAmountRow,
   { minor, currency }: { minor: number; currency: string },

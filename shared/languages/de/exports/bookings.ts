@@ -1,4 +1,4 @@
-// These words are a file format: see index.ts before you change one.
+// These strings are part of a file format. See index.ts before changing any.
 
 import type { Catalogue } from '../..'
 

@@ -1,4 +1,4 @@
-// These words are a file format: see en/exports/index.ts before you change one.
+// These strings are part of a file format. See en/exports/index.ts before changing any.
 
 import type { Catalogue } from '../..'
 import { bookings } from './bookings'

@@ -37,7 +37,7 @@ export const toDecideText = {
     drawer: number => `the shift on drawer ${Number(number)}`,
     settlement: () => 'all settlements',
   } as Record<Lock['kind'], (id: string) => string>,
-  /** `it` is the seats, code or till concerned. */
+  /** `it` names the affected seats, code or till. */
   why: {
     taken: it => `Another customer now has ${it}.`,
     event: () => 'The event has been cancelled or is missing, or this seat or price no longer exists.',

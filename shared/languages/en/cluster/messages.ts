@@ -1,4 +1,4 @@
-/** Messages about finding etcd, starting the embedded cluster and failed cluster tasks. */
+/** Messages about finding etcd, starting the embedded cluster, and cluster tasks that have failed. */
 export const cluster = {
   readingPackages: 'Reading the Debian sid package list.',
   downloadingPackage: "Downloading the distribution's etcd package.",

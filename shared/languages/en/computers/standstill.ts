@@ -3,7 +3,7 @@ import { isOne, listOf } from '../format'
 type StandstillNames = readonly string[]
 type OptionalTime = string | undefined
 
-/** Text shown to staff when too few computers are running to sell. */
+/** Text shown to staff when sales have stopped because too few computers are running. */
 export const standstillText = {
   stopped: 'Sales have stopped.',
   starting: 'The computers are connecting to each other. Sales will start automatically.',

@@ -39,7 +39,7 @@ export const productionText = {
     apart: 'These dates will form a separate production with the same name and its own sales figures.',
     rolling: 'Open sales the same length of time before each date, instead of all at once',
   },
-  /** Used to write out a pattern chosen with the weekday buttons. `readPattern` must be able to parse them. */
+  /** The words for writing out a pattern chosen with the weekday buttons. `readPattern` must be able to parse them. */
   words: {
     to: 'to',
     and: 'and',

@@ -1,7 +1,7 @@
 /**
- * These words are a file format, not screen text. Spreadsheets, scripts and accounting programs match on them, so each must stay
- * exactly as it was released. Exports take their words only from this folder. A screen may borrow them; to reword that screen, give
- * it its own text instead of changing them here.
+ * These strings are part of a file format, not screen text. Spreadsheets, scripts and accounting programs match on them,
+ * so each must stay exactly as it was released. Exports take their text only from this folder. A screen can reuse these
+ * strings, but to reword that screen, give it its own text instead of changing them here.
  */
 
 import { bookings } from './bookings'
@@ -11,7 +11,7 @@ export const exportText = {
   tables,
   filters,
   bookings,
-  /** The lists of a cancelled or postponed performance. */
+  /** The customer lists for a cancelled or postponed performance. */
   cancelling: {
     fileNames: { all: 'Everybody', phone: 'Telephone list', bank: 'List for the bank' },
     headings: ['Order', 'Name', 'Telephone', 'E-mail', 'Amount', 'Currency'],
@@ -99,7 +99,7 @@ export const exportText = {
     allLists: 'export',
     mailing: { newsletter: 'newsletter', post: 'letters', telephone: 'calls', presenters: 'promoter' },
   },
-  /** Names that are stored in records, where reports group by them and later records are matched against them. */
+  /** Names that are stored in records. Reports group by these names, and later records are matched against them. */
   stored: {
     priceTypes: {
       adult: 'Adult',

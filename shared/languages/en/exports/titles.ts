@@ -1,4 +1,4 @@
-// These words are a file format: see index.ts before you change one.
+// These strings are part of a file format. See index.ts before changing any.
 
 const runAbout = 'The whole run up to now. Amounts include tax, leave out fees, and are net of refunds.'
 const pricesAbout = `${runAbout} Averages leave out free tickets.`
@@ -7,7 +7,10 @@ const visitorsAbout =
 const takenAbout =
   'Fees and tax included; a sale counts on the day it was made, a refund on the day it was paid or became due.'
 
-/** `about` explains what a report's amounts include and which day they count on. A `sheet` name has at most 27 characters. */
+/**
+ * `about` explains what a report's amounts include and which day they are assigned to. A `sheet` name has at most 27
+ * characters.
+ */
 export const reportTitles = {
   overview: {
     sheet: 'Overview',

@@ -185,7 +185,7 @@ const rejections: Record<PlanRejectionReason, (value: string) => string> = {
   'left-out': value => `${value} was left out because of your answer.`,
 }
 
-/** Each takes the limit that was exceeded, or the line number of the error. */
+/** Each function takes the limit that was exceeded, or the line number of the error. */
 const unreadable: Record<Unreadable, (figure: number) => Sentence> = {
   empty: () => ({ what: 'The file is empty.', next: 'Save it again, or choose another one.' }),
   'too-large': most => ({ what: `The file is larger than ${bytes(most)}.`, next: onlyThePlan }),

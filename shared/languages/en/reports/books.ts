@@ -1,7 +1,7 @@
 import { tables } from '../exports/tables'
 import { visitorsText } from './visitors'
 
-/** The words in the reports' tables on screen. To reword one that comes from the exports, override it here. */
+/** Text for the report tables on screen. To reword a string that comes from the exports, override it here. */
 export const booksText = {
   ...tables,
   /** Keyed by a column's heading or its `means` value. */

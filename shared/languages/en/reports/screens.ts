@@ -2,11 +2,11 @@ import { filters } from '../exports/tables'
 import { count } from '../format'
 import { booksText } from './books'
 
-/** `Fri 18–19`: 1 is Monday. */
+/** Formats an hour such as `Fri 18–19`. Weekday 1 is Monday. */
 const hourText = (weekday: number, hour: number) =>
   `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
 
-/** The reports' strings, apart from those in shared/reports/reports.ts. */
+/** Text for the reports, apart from the strings in shared/reports/reports.ts. */
 export const reportsText = {
   ofMethod:
     'The amounts are the money that came and went by this method. Here, Net sales is that balance: it takes off nothing that is still due back.',

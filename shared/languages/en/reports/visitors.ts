@@ -2,7 +2,7 @@ import { count, counted } from '../format'
 
 const customers = (n: number) => counted(n, 'customer')
 
-/** The report page *Who comes?* `booksText` takes its meanings from here. */
+/** Text for the *Who comes?* report page. `booksText` includes these `meanings`. */
 export const visitorsText = {
   meanings: {
     visits:

@@ -1,6 +1,6 @@
 import { counted } from '../format'
 
-/** The strings of the basket's tools. */
+/** Text for the basket tools. */
 export const basketText = {
   tools: 'Basket tools',
   extend: 'Extend',

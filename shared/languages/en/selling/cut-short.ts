@@ -1,6 +1,6 @@
 import { tickets } from '../format'
 
-/** The titles for "not done" and "done", by the action's name in the audit trail. */
+/** The titles for "not done" and "done", keyed by the action's name in the audit trail. */
 const ends: Record<string, readonly [notDone: string, done: string]> = {
   sale: ['Not sold', 'Sold'],
   'payment-begun': ['Not sold', 'Sold'],
@@ -14,7 +14,7 @@ const ends: Record<string, readonly [notDone: string, done: string]> = {
   'paid-back': ['Refund not recorded', 'Refund recorded'],
 }
 
-/** The strings for sales and steps that were interrupted when the till stopped. */
+/** Text for sales and steps that were interrupted when the till stopped. */
 export const cutShortText = {
   title: (action: string, isDone: boolean) =>
     `${(ends[action] ?? ['Not changed', 'Changed'])[isDone ? 1 : 0]}: the till was interrupted`,

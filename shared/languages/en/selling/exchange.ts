@@ -18,7 +18,7 @@ const way: Record<PaymentMethod, string> = {
   invoice: 'on the invoice',
 }
 
-/** The strings of exchanging tickets at the counter. */
+/** Text for exchanging tickets at the counter. */
 export const exchangeText = {
   title: 'Exchange',
   of: (n: number, number: string) => `Exchanging ${tickets(n)} from order ${number}`,

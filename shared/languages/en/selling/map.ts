@@ -7,15 +7,15 @@ export const mapText = {
   goToSection: 'Go to section',
   showAll: 'Show all',
   bringOut: (name: string) => `Highlight on the plan: ${name}`,
-  /** Beside a rectangle that is being drawn. */
+  /** Shown beside a rectangle while it is being drawn. */
   framed: (free: number, notFree: number) =>
     free === 0 && notFree === 0
       ? seats(0)
       : [seats(free), notFree > 0 && `${count(notFree)} unavailable`].filter(Boolean).join(' · '),
-  /** After several seats were asked for together. */
+  /** Shown after the user has requested several seats at once. */
   held: (n: number) => (n === 0 ? 'No seats were held.' : `${seats(n)} held.`),
   notFree: (places: string) => `Unavailable: ${places}.`,
-  /** When a blocked seat is chosen. */
+  /** Shown when the user selects a blocked seat. */
   blocked: {
     what: (seat: string, why: string) => `${seat}. ${why}.`,
     several: (seats: string) => `Seats in ${seats}`,

@@ -3,7 +3,7 @@ import { commonText } from '../common'
 import { count, formatMoney, isOne, seats, tickets } from '../format'
 import { cashText } from '../forms'
 
-/** The strings of the counter. They include key names, since key caps differ by language. */
+/** Text for the counter. It includes key names, because key labels differ by language. */
 export const counterText = {
   tickets,
   seats,
@@ -378,7 +378,7 @@ export const counterText = {
     manager: 'Only managers can use this key.',
     noTraining: 'This key does not work in training mode.',
   },
-  /** Digits before a price key. */
+  /** Text for a quantity typed before a price key. */
   counts: {
     none: {
       what: 'No tickets were added because the quantity was 0.',

@@ -21,7 +21,7 @@ export const tenderText = {
   includes: (name: string) => `Includes ${name}`,
   off: (name: string, code: string | undefined) => (code ? `${name} · ${code}` : name),
 
-  // A card on its device
+  // Payment on a card device
   deposit: 'Deposit',
   noCodeOnOrder:
     'Discount codes can only be applied before tickets are reserved. To pay by gift card, press Alt+G.',
@@ -105,7 +105,7 @@ export const tenderText = {
     },
   },
 
-  // Split and gift cards
+  // Split payments and gift cards
   split: {
     title: 'Split payment',
     part: methodWords,

@@ -2,7 +2,7 @@ import { count, formatMoney, isOne, seats, tickets } from '../format'
 
 const handBack = (cash: string | undefined) => (cash ? `Return the ${cash} cash. ` : '')
 
-/** The strings of a till's notices. */
+/** Text for a till's notices. */
 export const tillText = {
   sellsAgain: { what: 'You can sell again.', next: 'Your last change was not saved. Check the basket.' },
   tickets,
@@ -21,7 +21,7 @@ export const tillText = {
   restrictedView: (place: string, more: number, reason: string | undefined) =>
     `Restricted view${reason ? ` (${reason})` : ''}: ${place}${more > 0 ? ` and ${count(more)} more` : ''}.`,
   tellCustomer: 'Tell the customer before you sell.',
-  /** Too few tickets for a price. */
+  /** Shown when there are too few tickets to qualify for a price. */
   unmet: {
     party: (priceName: string, n: number) => `${priceName} is a ticket for ${count(n)} people.`,
     season: (name: string, n: number) => `${name} covers ${count(n)} dates.`,

@@ -33,7 +33,7 @@ export const signInText = {
   passwordMissing: 'Enter your password.',
   forgotten: 'Forgotten your password?',
   forgottenHelp: 'An admin can reset it under Admin → Users.',
-  /** Before and after the command. */
+  /** The text shown before and after the command. */
   forgottenByAll: [
     'If no admin can sign in, the owner of this computer can run',
     'in the application’s folder.',

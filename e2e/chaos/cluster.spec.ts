@@ -102,7 +102,7 @@ test('an integrity check reports success in plain language, and identifies an in
   const prove = page.getByRole('button', { name: 'Check now' })
   await prove.click()
   await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByText(/seats are allocated, with no double bookings/)).toBeVisible()
+  await expect(page.getByText(/seats are sold or held, with no double bookings/)).toBeVisible()
   await expect(page.getByText('1 till is in sync with the cluster')).toBeVisible()
 
   const keys = connectTo(till.endpoints)

@@ -194,7 +194,7 @@ test(
       await page.getByRole('table').getByRole('link').click()
       await button('Copy').click()
       await field('Name').fill('Ball')
-      await expect(page.getByText(/^New tickets will have 0.% tax .* instead of 5.% tax/)).toBeVisible()
+      await expect(page.getByText(/^New tickets will have 0% tax .* instead of 5% tax/)).toBeVisible()
       await field('Name').fill('Gala')
       await field('Starts').fill('4 Jul 2099 19:30')
       await manage.putOnSale()

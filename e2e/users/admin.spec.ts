@@ -58,6 +58,6 @@ test('sales can be queried in read-only SQL', async ({ till }) => {
   }).toPass()
   await question.fill('DELETE FROM orders')
   await question.press('Control+Enter')
-  await expect(page.getByText('Type a single SELECT. Nothing can be changed here.')).toBeVisible()
+  await expect(page.getByText('Enter a single SELECT statement. You cannot change data here.')).toBeVisible()
   await page.close()
 })

@@ -20,7 +20,7 @@ export const apiKeyCommand: CliCommand = {
   usage: 'NAME --task TASK [--per-minute N] [--share N]',
   help: `Creates an API key and prints it. The key is shown only once.
 
-  --task TASK        what the program may do: ${apiTasks.join(', ')}
+  --task TASK        the integration's purpose: ${apiTasks.join(', ')}
   --per-minute N     the number of requests allowed per minute at each till (${callsPerMinute.usually})
   --share N          the percentage of an event's seats that a sell key may hold without payment (${unpaidShare.usually})`,
   options: { task: { type: 'string' }, 'per-minute': { type: 'string' }, share: { type: 'string' } },

@@ -34,10 +34,10 @@ import { progressLines } from './progress'
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
 export const restoreCommand: CliCommand = {
   usage: 'FILE [--stick-key DIGITS]',
-  help: `Rebuilds the data folder's embedded cluster from FILE, a backup made by \`cli backup\`, the application or etcdctl. If the
-folder has no cluster, one is created. Changes made after the backup are recovered when the tills start. The previous data
-is never deleted: it is moved to the folder shown in the output, and put back if the restored cluster fails to start. The
-exit status is 0 only if the restored data passes every check.
+  help: `Rebuilds the data folder's embedded cluster from FILE, a backup made by the \`backup\` command, the application or etcdctl.
+If the folder has no cluster, one is created. Changes made after the backup are recovered when the tills start. The previous
+data is never deleted: it is moved to the folder shown in the output, and put back if the restored cluster fails to start.
+The exit status is 0 only if the restored data passes every check.
 
 Close the application that uses the folder first. Afterwards, start the existing tills before any new ones, so that each
 keeps its number.
@@ -45,7 +45,7 @@ keeps its number.
 If this till used another computer's cluster, it runs the restored cluster itself from then on, and keeps its number and
 journals. The computer that used to host the venue joins this one when it learns of the restore.
 
-  --stick-key DIGITS   decrypts a backup from a USB drive
+  --stick-key DIGITS   the encryption key of a backup from a USB drive
 
 With --json the last line is {"ok","revision","keys","bytes"}, which describes the backup.`,
   options: { 'stick-key': { type: 'string' } },

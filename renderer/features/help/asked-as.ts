@@ -39,6 +39,7 @@ export const askedAs: Record<string, string[]> = {
   'counter/collections': ['pick-ups'],
   'counter/front-of-house': ['tonight'],
   'office/settings': ['house', 'money', 'selling'],
+  'office/settings#set-the-booking-fee-and-tax': ['vat'],
   'office/email#set-up-the-mail-server': ['mail'],
   'counter/offline-pack#prepare-the-offline-pack': ['attendee list'],
   'office/reports#find-the-right-report': ['pace', 'sold out'],
@@ -48,6 +49,7 @@ export const askedAs: Record<string, string[]> = {
   'office/reconciliation#settle-with-a-promoter': ['commission'],
   'office/vouchers#create-a-voucher': ['delete voucher'],
   'office/events#add-a-price-type': ['concession'],
+  'operating/backups#take-a-backup': ['back up'],
   'operating/tills#revoke-access-for-a-till': ['ticket keys'],
   'operating/staff#set-a-pin-or-replace-a-locked-one': ['forgot pin', 'forgotten pin'],
 }

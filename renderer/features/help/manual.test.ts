@@ -44,6 +44,7 @@ it('resolves every anchor to a heading, and has an anchor in every settings link
 
 it.each([
   ['take a backup', 'Take a backup'],
+  ['back up', 'Take a backup'],
   ['reprint', 'Reprint a lost ticket'],
   ['lost ticket', 'Reprint a lost ticket'],
   ['drawer short', 'Cash up and close a shift'],
@@ -55,6 +56,7 @@ it.each([
   ['add cashier', 'Add a cashier, manager or admin'],
   ['add user', 'Add a cashier, manager or admin'],
   ['booking fee', 'Set the booking fee and tax'],
+  ['VAT', 'Set the booking fee and tax'],
   ['comp', 'Add discounts, comps and extras'],
   ['complimentary', 'Add discounts, comps and extras'],
   ['how do I change a seat', 'Exchange tickets'],

@@ -122,7 +122,7 @@ export const mailText: Catalogue['mailText'] = {
     password: 'Passwort',
     passwordKept: 'Das gespeicherte Passwort bleibt und wird nicht angezeigt.',
     passwordNeeded: 'Geben Sie das Passwort für diese Einstellungen ein.',
-    mailbox: 'Postfach des Absenders (IMAP)',
+    mailbox: 'Posteingangsserver (IMAP)',
     mailboxHint: 'Freiwillig. Die Kassen lesen dort, was zurückkommt und wer abbestellt.',
     mailboxPort: 'Port (Postfach)',
     mailboxEncryption: 'Schutz (Postfach)',

@@ -16,8 +16,8 @@ export const programsText = {
     servesWindow: 'Serve the kiosk',
     certificateFile: 'Certificate file (PEM)',
     keyFile: 'Private key file (PEM)',
-    fileOptional: 'Only needed for HTTPS',
-    fileWrong: 'Enter the full path of both files, or leave both empty.',
+    fileOptional: 'HTTPS only',
+    fileWrong: 'Enter the full path of both files, or leave both blank.',
     encryption: {
       off: 'Integrations and customers’ browsers cannot connect to this till.',
       computer: 'Connections are not encrypted, but no data leaves this computer.',

@@ -254,7 +254,7 @@ export const guestText = {
   problems: {
     name: 'Please enter your name.',
     email: 'Please enter an email address, such as name@example.org.',
-    phone: 'Please enter a phone number, or leave this empty.',
+    phone: 'Please enter a phone number, or leave this blank.',
     password: 'Please enter your password.',
     shortPassword: (n: number) => `Please use at least ${n} characters.`,
     code: 'Please enter your code.',

@@ -141,8 +141,8 @@ export const customersText = {
     inForce: (months: number | undefined, years: number) =>
       `${months ? `Names are erased after ${counted(months, 'month')} without a visit` : 'Names are kept until they are erased manually'}. Invoice addresses are kept for ${counted(years, 'year')}.`,
     months: 'Months without a visit',
-    monthsHint: 'Leave empty to keep all names.',
-    badMonths: 'Enter a number from 3 to 240, or leave this empty.',
+    monthsHint: 'Leave blank to keep all names.',
+    badMonths: 'Enter a number from 3 to 240, or leave this blank.',
     years: 'Years to keep invoice addresses',
     yearsHint: 'Counted from the end of the invoice year. Check with your accountant.',
     badYears: 'Enter a number from 1 to 30.',

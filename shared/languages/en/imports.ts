@@ -98,7 +98,7 @@ export const importsText = {
   plan: {
     is: 'This is a hall’s plan.',
     chooseHall: 'Choose its hall',
-    waits: (file: string) => `Open the hall that “${file}” is for, or make a new one. Its trial follows.`,
+    waits: (file: string) => `Open or create the hall for “${file}” to preview the import.`,
   },
   sheet: 'Sheet',
   listOf: 'This is a list of',

@@ -77,14 +77,14 @@ export const seasonsText = {
     datesHint: 'Subscribers can buy before these dates go on general sale.',
     find: 'Find a date',
     choose: 'Dates to choose',
-    chooseHint: 'Leave empty to include all dates.',
+    chooseHint: 'Leave blank to include all dates.',
     follows: 'Last season’s package',
     noneBefore: 'None',
     prices: 'Price per person',
     dearer: (price: string, singles: string) =>
       `${price} costs more than the equivalent single tickets (${singles}). Is that right?`,
     pricesHint:
-      'Leave a price empty if you do not offer it. The amount in grey is the cost of single tickets.',
+      'Leave a price blank if you do not offer it. The amount in grey is the cost of single tickets.',
     renewalsKeepPrice:
       'Unpaid renewals keep the price quoted to the subscriber. To change the price of a renewal, open it and press Alt+P.',
     noDates: 'Tick the dates first.',
@@ -96,7 +96,7 @@ export const seasonsText = {
       dates: (most: number) => `Tick between 2 and ${count(most)} dates.`,
       sameName: 'Another package has this name. Add the season, such as 2027/28.',
       currency: 'These dates have different currencies.',
-      choose: (most: number) => `Enter a number from 2 to ${count(most)}, or leave it empty.`,
+      choose: (most: number) => `Enter a number from 2 to ${count(most)}, or leave it blank.`,
       price: 'Enter an amount above zero, such as 1200 or 80.50.',
       noPrice: 'Enter at least one price.',
     },

@@ -87,7 +87,7 @@ describe('an SQL query', () => {
     const endless =
       'SELECT count(*) FROM range(1000000000) a, range(1000000000) b WHERE a.range * b.range = 7'
     await expect(queryCopy(store, endless, 200)).rejects.toMatchObject({
-      data: { detail: { english: 'It took longer than 0.2 seconds and was stopped.' } },
+      data: { detail: { english: 'The query took longer than 0.2 seconds and was stopped.' } },
     })
     expect((await queryCopy(store, 'SELECT 1')).rows).toEqual([[1]])
   })

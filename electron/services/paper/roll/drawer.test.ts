@@ -158,9 +158,9 @@ it('shows refunds separately, gift cards as a liability, same-day versus advance
       'Money received €2,070.00',
     ]),
     Tax: [
-      ...['Rate 7 %', 'Before tax €1,794.38', 'Tax €125.62', 'Gross €1,920.00'],
+      ...['Rate 7%', 'Before tax €1,794.38', 'Tax €125.62', 'Gross €1,920.00'],
       'Tax calculated on the gross total: €125.61. Rounding on receipts: €0.01.',
-      ...['Rate 19 %', 'Before tax €33.61', 'Tax €6.39', 'Gross €40.00'],
+      ...['Rate 19%', 'Before tax €33.61', 'Tax €6.39', 'Gross €40.00'],
     ],
     Tickets: [
       '32 Sold on the day €900.00',

@@ -248,7 +248,8 @@ export const readinessText: Catalogue['readinessText'] = {
       unanswered: 'Die Werte ließen sich nicht prüfen',
     },
     mail: {
-      ready: ({ state }) => (state === 'none' ? 'Das Haus verschickt keine E-Mails' : 'E-Mails gehen hinaus'),
+      ready: ({ state }) =>
+        state === 'none' ? 'Das Haus verschickt keine E-Mails' : 'Es gibt keine verzögerten E-Mails',
       wrong: ({ state }) =>
         state === 'no-till' ? 'Keine Kasse läuft, die E-Mails sendet' : 'E-Mails müssen warten',
       next: 'Unter Verwaltung → Postausgang steht, was hilft. Das stoppt den Verkauf nicht.',

@@ -24,7 +24,7 @@ export const backupsText = {
           : `${count(Math.floor(minutes / (24 * 60)))} days ago`,
     more: (taken: string, bytes: number, keys: number, terminalId: string) =>
       `Created ${taken} by ${terminalId} (${size(bytes)}, ${counted(keys, 'key')}). A test restore found no errors.`,
-    next: (at: string) => `Next backup ${at}.`,
+    next: (at: string) => `The next backup is scheduled for ${at}.`,
     notHere: 'This till does not take automatic backups. Choose a folder to turn them on.',
     backUp: 'Back up and verify now',
   },
@@ -130,7 +130,7 @@ export const backupsText = {
   folder: {
     title: 'Automatic backups',
     field: 'Folder',
-    hint: 'Enter the full path, or leave empty to use this till’s data folder.',
+    hint: 'Enter the full path, or leave blank to use this till’s data folder.',
     own: 'This till runs the cluster and backs it up every hour and at the end of each business day.',
     named: 'This till backs up the cluster every hour and at the end of each business day.',
     none: 'Another computer runs the cluster. Choose a folder if you want this till to take hourly backups too.',

@@ -26,7 +26,7 @@ export const adminText = {
     made: (name: string) => `${name} can now sign in.`,
     roleHint: {
       cashier: 'Sells at the counter.',
-      manager: 'Sells, edits prices and closes sales.',
+      manager: 'Sells, gives approvals, manages events and sees reports.',
       admin: 'Can do everything.',
     },
     again: 'Try again',
@@ -83,7 +83,7 @@ ORDER BY paid DESC`,
     revisionHint: 'latest',
     limit: 'Limit',
     run: 'Run',
-    asJson: 'Command-line equivalent:',
+    asJson: 'JSON for the “query” command:',
     copy: 'Copy',
     copied: 'Copied',
     shortcuts: 'Common prefixes',
@@ -104,8 +104,7 @@ ORDER BY paid DESC`,
 
   unreadable: {
     title: 'Unreadable values',
-    intro:
-      'This page lists values in the cluster that this till cannot read. They are left unchanged and do not affect anything else.',
+    intro: 'This till cannot read these values and leaves them unchanged.',
     none: 'All values in the cluster are readable.',
     caption: 'Values that cannot be read',
     columns: { key: 'Key', problem: 'Problem', detail: 'Detail', revision: 'Revision', action: 'Action' },

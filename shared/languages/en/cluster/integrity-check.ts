@@ -21,8 +21,8 @@ export interface TopicText {
 const topics: Record<IntegrityCheckTopic, TopicText> = {
   places: {
     holds: ({ counts }) =>
-      `${counted(counts.claims, 'seat is', 'seats are')} allocated, with no double bookings`,
-    wrong: found => `${counted(found, 'allocated seat has', 'allocated seats have')} errors`,
+      `${counted(counts.claims, 'seat is', 'seats are')} sold or held, with no double bookings`,
+    wrong: found => `${counted(found, 'sold or held seat has', 'sold or held seats have')} errors`,
     next: 'Do not sell these seats. Open the affected orders and move one of the customers to another seat.',
   },
   orders: {
@@ -38,8 +38,8 @@ const topics: Record<IntegrityCheckTopic, TopicText> = {
   },
   numbers: {
     holds: ({ counts }) =>
-      `${counted(counts.numbers, 'order, receipt or invoice number')}, with no duplicates or unexplained gaps`,
-    wrong: found => `${counted(found, 'order, receipt or invoice number')} missing or duplicated`,
+      `${counted(counts.numbers, 'number')} issued for orders, receipts and invoices, with no duplicates or unexplained gaps`,
+    wrong: found => `${counted(found, 'number')} missing or duplicated in orders, receipts or invoices`,
     next: 'Give these numbers and the revision shown above to your accountant. Any gap in receipt numbers has to be explained.',
   },
   trail: {
@@ -49,7 +49,8 @@ const topics: Record<IntegrityCheckTopic, TopicText> = {
     next: 'Something other than a till has written to the cluster. Check who has access to the nodes.',
   },
   customers: {
-    holds: ({ counts }) => `${counted(counts.purchases, 'purchase')}, with no broken links to customers`,
+    holds: ({ counts }) =>
+      `${counted(counts.purchases, 'entry', 'entries')} in customers’ purchase histories, with no broken links`,
     wrong: found => `${counted(found, 'customer or staff record', 'customer or staff records')} with errors`,
     next: 'The sales themselves are safe. Until this is fixed, search for these orders by order number.',
   },
@@ -114,7 +115,7 @@ export const integrityCheckText = {
   more: (more: number) => `and ${count(more)} more`,
   tills: 'Tills',
   tillsHint:
-    'Does each till’s seat availability match the cluster? Automated tills are checked together with the till that hosts them.',
+    'Does each till’s seat availability match the cluster? The kiosk, API and demo are checked together with the till they run on.',
   unaskedWhy: 'The database is full. Reclaim space on the Health page, then check again.',
   noTills: 'No tills were running.',
   till: { same: 'yes', differ: 'no', silent: 'no response' },

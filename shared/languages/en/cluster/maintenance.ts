@@ -88,7 +88,7 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Reclaim space',
-      says: 'Frees the space used by old revisions without deleting any sales. This can take a few minutes. Built-in nodes also double their quota if more than half is still in use, or straight away if the database is full. On an external cluster, your etcd administrator sets the quota. Nodes pause one at a time, so sales pause if you have only one.',
+      says: 'Frees the space used by old revisions without deleting any sales. Built-in nodes also double their quota if needed. Sales pause if you have only one node.',
       begin: 'Reclaim space now',
       done: 'Finished reclaiming space',
     },

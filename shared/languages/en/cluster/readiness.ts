@@ -39,19 +39,19 @@ const diskStates: Record<string, { says: string; next: string }> = healthText.ow
 const stoppedStates: Record<string, { says: string; next: string }> = {
   'kept-out': {
     says: 'This till cannot sell because its access has been revoked',
-    next: 'Ask an admin to create a new invitation code on the primary computer.',
+    next: 'An admin can create a new invitation code on the primary computer.',
   },
   'no-quorum': {
     says: 'Sales have stopped because they cannot be confirmed',
-    next: 'Ask an admin to check Cluster → Health.',
+    next: 'An admin can check Cluster → Health.',
   },
   full: {
     says: 'Sales have stopped because the venue’s storage is full',
-    next: 'Ask an admin to press “Reclaim space now” under Cluster → Health.',
+    next: 'An admin can press “Reclaim space now” under Cluster → Health.',
   },
   corrupt: {
     says: 'Sales have stopped because stored data is damaged',
-    next: 'Ask an admin to replace the damaged copy under Cluster → Maintenance.',
+    next: 'An admin can replace the damaged copy under Cluster → Maintenance.',
   },
   'disk-full': {
     says: 'This till cannot sell because its disk is full',
@@ -67,7 +67,7 @@ const stoppedStates: Record<string, { says: string; next: string }> = {
   },
   refused: {
     says: 'This till cannot sell because it does not have permission to save sales',
-    next: 'Ask an admin to check the till’s account and certificate under Cluster connection.',
+    next: 'An admin can check the till’s account and certificate under Cluster connection.',
   },
 }
 
@@ -79,7 +79,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     wrong: ({ figure = 0, state = '' }) =>
       stoppedStates[state]?.says ?? `It takes ${count(figure)} ms to confirm a sale`,
     next: ({ state = '' }) =>
-      stoppedStates[state]?.next ?? 'Ask an admin to look for the cause under Cluster → Health.',
+      stoppedStates[state]?.next ?? 'An admin can look for the cause under Cluster → Health.',
     unanswered: 'Sales have stopped because the venue’s data cannot be reached',
   },
   nodes: {
@@ -94,11 +94,11 @@ const checks: Record<ReadinessCheck, CheckText> = {
     next: ({ state }) =>
       ({
         'no-address':
-          'Ask an admin to add the address under Cluster connection. Until then, this till relies on the other copies of the data.',
+          'An admin can add the address under Cluster connection. Until then, this till relies on the other copies of the data.',
         copy: 'Switch that computer on. Until then, new sales are saved only on the primary computer.',
-        two: 'Ask an admin to invite a third computer under Cluster → Health, or to make one of the two the primary.',
+        two: 'An admin can invite a third computer under Cluster → Health, or make one of the two the primary.',
       })[state ?? ''] ??
-      'If that computer is off, switch it on. Otherwise, ask an admin to check Cluster → Health. Another failure could stop sales.',
+      'If that computer is off, switch it on. Otherwise, an admin can check Cluster → Health. Another failure could stop sales.',
     unanswered: 'The connection to the venue’s data could not be checked',
   },
   disks: {
@@ -128,8 +128,8 @@ const checks: Record<ReadinessCheck, CheckText> = {
       state === 'disk'
         ? healthText.disk.next
         : state === 'ends' || figure >= 1
-          ? 'Ask an admin to check Cluster → Health.'
-          : 'Ask an admin to reclaim space under Cluster → Maintenance. Sales will stop if the storage fills up.',
+          ? 'An admin can check Cluster → Health.'
+          : 'An admin can reclaim space under Cluster → Maintenance. Sales will stop if the storage fills up.',
     unanswered: 'The venue’s storage could not be checked',
   },
   picture: {
@@ -156,7 +156,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
         : state === 'none'
           ? 'There is no verified backup'
           : `The last verified backup is ${duration(figure)} old`,
-    next: 'Ask an admin to take a backup under Cluster → Backups. You can keep selling.',
+    next: 'An admin can take a backup under Cluster → Backups. You can keep selling.',
     unanswered: 'The backups could not be checked',
   },
   missing: {
@@ -170,8 +170,8 @@ const checks: Record<ReadinessCheck, CheckText> = {
         .join('. '),
     next: ({ figure }) =>
       figure
-        ? 'Ask an admin to resolve this under Cluster → Backups.'
-        : 'The customers keep their seats. Ask an admin to recover the sales under Cluster → Backups.',
+        ? 'An admin can resolve this under Cluster → Backups.'
+        : 'The customers keep their seats. An admin can recover the sales under Cluster → Backups.',
     unanswered: 'The check for missing sales could not be completed',
   },
   tills: {
@@ -244,7 +244,7 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'The stored data could not be checked',
   },
   mail: {
-    ready: ({ state }) => (state === 'none' ? 'Email is not set up' : 'Emails are being sent'),
+    ready: ({ state }) => (state === 'none' ? 'Email is not set up' : 'No emails are delayed'),
     wrong: ({ state }) =>
       state === 'no-till' ? 'None of the tills that send email are running' : 'Emails are delayed',
     next: 'See Manage → Outbox for details. You can keep selling.',

@@ -69,7 +69,7 @@ export const drawerPaperText = {
   discounts: (amount: string) => `After discounts of ${amount}.`,
 
   tax: 'Tax',
-  rate: (basisPoints: number) => (basisPoints === 0 ? 'No tax' : `Rate ${count(basisPoints / 100)} %`),
+  rate: (basisPoints: number) => (basisPoints === 0 ? 'No tax' : `Rate ${count(basisPoints / 100)}%`),
   net: 'Before tax',
   gross: 'Gross',
   taxRounded: (ofGross: string, rounding: string) =>

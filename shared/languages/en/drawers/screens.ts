@@ -225,6 +225,6 @@ export const drawerText = {
     goesOnAlone: 'Cashiers working alone can refund and take cash out if they give a reason',
     cashOutUpTo: 'Cash out limit without approval',
     witnessFrom: 'Minimum amount needing a witness',
-    witnessHint: 'Leave empty for no witness',
+    witnessHint: 'Leave blank for no witness',
   },
 }

@@ -142,7 +142,7 @@ export const productionText = {
     over: 'There are no upcoming dates.',
   },
   charges: {
-    of: (percent: string, fee: string) => `${percent}\u00a0% tax and a fee of ${fee}`,
+    of: (percent: string, fee: string) => `${percent}% tax and a fee of ${fee}`,
     changes: (after: string, before: string[]) =>
       `New tickets will have ${after}, instead of ${before.join(', or ')}.`,
   },

@@ -118,20 +118,20 @@ export const eventsText = {
     raise: 'Enable now',
     notRaised: 'An admin must enable this feature first',
     notRaisedWhy:
-      'Tills on an older version cannot handle group prices, minimum quantities or more than eight prices. Once every till is updated, an admin can enable them under Cluster → Tills and updates. Leave these prices empty for now and add them later.',
+      'Tills on an older version cannot handle group prices, minimum quantities or more than eight prices. Once every till is updated, an admin can enable them under Cluster → Tills and updates. Leave these prices blank for now and add them later.',
   },
 
   tickets: {
     title: 'Tickets',
     intro:
-      'Each ticket type needs at least one price. Leave a price empty if you do not offer it. The counter lists them in this order, with seated tickets first.',
+      'Each ticket type needs at least one price. Leave a price blank if you do not offer it. The counter lists them in this order, with seated tickets first.',
     name: 'Ticket',
     sells: 'Zone or area',
     note: 'Note',
     noteHint: 'For the cashier: rows, view, what is included',
     limit: 'Max per order',
     noLimit: 'any',
-    limitHint: 'Leave empty for no limit.',
+    limitHint: 'Leave blank for no limit.',
     nth: (n: number) => `Ticket ${n}`,
     sellsNth: (n: number) => `Zone or area for ticket ${n}`,
     unnamed: 'Unnamed area',
@@ -162,7 +162,7 @@ export const eventsText = {
     doors: (most: number) =>
       `Enter the number of minutes before the start, such as 30. The maximum is ${most}.`,
     closedAlready:
-      'This time is in the past, so no tickets could be sold. Enter a later time or leave it empty.',
+      'This time is in the past, so no tickets could be sold. Enter a later time or leave it blank.',
     closesLate:
       'This is more than a day after the performance. For a run, enter the closing time for the first date. For a festival, set an end time.',
     window: 'Sales must close after they open.',
@@ -172,7 +172,7 @@ export const eventsText = {
       `The total capacity is ${count(places)}, but the hall is licensed for ${count(most)}.`,
     areas: 'An event needs at least one area.',
     sells: 'Choose a zone or area.',
-    limit: 'Enter a number from 1 to 10,000, or leave it empty.',
+    limit: 'Enter a number from 1 to 10,000, or leave it blank.',
     negative: 'The price cannot be negative.',
     amount: (currency: string) => `Enter an amount such as ${formatMoney(12_50, currency)}`,
     tooDear: 'This price is too high.',

@@ -21,7 +21,7 @@ export const hallsText = {
     capacityHint: 'Optional. Seating plans cannot exceed this number.',
     noName: 'Enter a name.',
     nameTaken: 'This name is already in use.',
-    noCapacity: 'Enter a whole number above zero, or leave it empty.',
+    noCapacity: 'Enter a whole number above zero, or leave it blank.',
   },
   save: 'Save',
   cancel: 'Cancel',

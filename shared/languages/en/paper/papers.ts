@@ -49,7 +49,7 @@ export const paperText = {
   includes: (name: string, basisPoints?: number) =>
     basisPoints === undefined || name.includes('%')
       ? `Includes ${name}`
-      : `Includes ${name} ${basisPoints / 100} %`,
+      : `Includes ${name} ${basisPoints / 100}%`,
   rounding: 'Cash rounding',
   change: 'Change',
   tendered: 'Cash tendered',

@@ -250,10 +250,11 @@ export const accountsText = {
   },
   ofProduction: {
     title: 'Tax and fee',
-    about: 'For every date of this production, also new ones. Sold tickets stay as they are.',
+    about:
+      'These apply to every performance of this production, including any you add later. Tickets already sold are not affected.',
     rate: 'Tax rate',
-    asHouse: (amount: string) => `Empty: as the house, ${amount}.`,
-    taxName: 'Name of the tax',
+    asHouse: (amount: string) => `Leave blank to use the venue’s setting (${amount}).`,
+    taxName: 'Tax name',
     usualTax: 'VAT',
     usualFee: 'Booking fee',
   },

@@ -1,5 +1,5 @@
 /** Why a typed query failed. */
 export const query = {
-  tooSlow: (seconds: number) => `It took longer than ${seconds} seconds and was stopped.`,
-  notOneSelect: 'Type a single SELECT. Nothing can be changed here.',
+  tooSlow: (seconds: number) => `The query took longer than ${seconds} seconds and was stopped.`,
+  notOneSelect: 'Enter a single SELECT statement. You cannot change data here.',
 }

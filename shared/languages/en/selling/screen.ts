@@ -193,8 +193,8 @@ export const counterText = {
   noPrice: 'none',
   free: 'free',
   addsOne: (priceName: string, ticketName: string) => `adds one ${priceName}, ${ticketName}`,
-  holdsBest: (priceName: string, zoneName: string) => `adds the best seat in ${zoneName}, ${priceName}`,
-  orClickSeats: 'or click seats',
+  holdsBest: (priceName: string, zoneName: string) => `adds the best seat in ${zoneName} (${priceName}),`,
+  orClickSeats: 'or you can click one',
   /** A performance that has begun. */
   begun: {
     since: (time: string, minutes: number) =>

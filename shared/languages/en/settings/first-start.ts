@@ -5,7 +5,8 @@ export const firstStartText = {
   intro: 'Set up your own venue, join existing tills, or try the demo first.',
   replacing: 'Is this computer replacing a lost one?',
 
-  barred: (countries: readonly string[]) => `This till may not be used in ${listOf(countries)}.`,
+  barred: (countries: readonly string[]) =>
+    `This till may not be used in these countries: ${listOf(countries)}.`,
   barredWhy:
     'The law there requires a certified device or certified software. In other countries, check with your tax adviser.',
   sources: 'Sources',

@@ -38,7 +38,7 @@ export const accessText = {
     save: 'Use after a restart',
     editTitle: 'Change how this till connects',
     editHint:
-      'Leave a field empty to keep its current value. The saved password and key are not always sent to a new address, so enter them again if sign-in fails.',
+      'Leave a field blank to keep its current value. The saved password and key are not always sent to a new address, so enter them again if sign-in fails.',
     edit: 'Connect',
     saved: 'Saved.',
     notSaved: 'Not saved. The till would not be able to start with these settings.',

@@ -97,7 +97,7 @@ const problems: Record<ConnectionProblem['code'], { what(detail: string): string
   },
   'nobody-signs-in': {
     what: () => 'You entered a username, but authentication is not enabled on this cluster.',
-    next: 'Leave the username empty, or enable authentication with “etcdctl auth enable”.',
+    next: 'Leave the username blank, or enable authentication with “etcdctl auth enable”.',
   },
   'may-not-read': {
     what: namespace => `This till does not have read access to all keys with the prefix ${namespace}.`,

@@ -1,5 +1,5 @@
 export const tillsText = {
-  title: 'Tills',
+  title: 'Tills and updates',
   intro: 'All tills connected to this cluster',
   list: 'Tills in this cluster',
   hosted: (till: string) => `runs on ${till} for the kiosk, API or demo`,

@@ -2,7 +2,7 @@ export const updatesText = {
   title: 'Updates',
   source: 'Update source',
   sourceHint:
-    'A folder or URL containing the packages and latest.json. Leave empty to turn off update checks.',
+    'A folder or URL containing the packages and latest.json. Leave blank to turn off update checks.',
   look: 'Check now',
   newest: (version: string, at: string) => `Version ${version} is the latest (checked ${at}).`,
   install: 'Install and restart',

@@ -22,7 +22,7 @@ test(
       await page.getByLabel('Price').fill('4.50')
       await page.getByLabel('Tax included').fill('19')
       await press('Enter')
-      await expect(page.getByRole('row', { name: /Poster/ })).toContainText('VAT 19%')
+      await expect(page.getByRole('row', { name: /Poster/ })).toContainText('VAT 19 %')
     })
 
     await test.step('a merchandise-only basket survives a reload and is paid for in cash', async () => {

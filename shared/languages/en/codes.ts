@@ -103,7 +103,7 @@ export const codesText = {
     noTax: 'none',
     rate: 'Tax included',
     taxName: 'Tax name on receipts',
-    taxNamed: (rate: string) => `VAT ${rate}%`,
+    taxNamed: (rate: string) => `VAT ${rate} %`,
     newTitle: 'New item',
     add: 'Add item',
     change: 'Edit',

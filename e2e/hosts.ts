@@ -47,10 +47,7 @@ export function outsideTier(tier: string | undefined, isSecondHost = false): Reg
   return isSecondHost ? [having(tags.soak)] : [having(tags.soak), having(tags.quick)]
 }
 
-/**
- * The tests that a host skips. A second host runs only the tests that the first host cannot run, and those tagged for
- * both hosts.
- */
+/** A second host runs only the tests that the first host cannot run, and those tagged for both hosts. */
 export function outsideHost(host: HostKind, isSecond: boolean): RegExp[] {
   const ofTheOther = having(tags.only[host === 'desktop' ? 'browser' : 'desktop'])
   return isSecond ? [ofTheOther, lacking(tags.only[host], tags.bothHosts)] : [ofTheOther]

@@ -1,9 +1,6 @@
 import type { Browser, Page } from '@playwright/test'
 
-/**
- * A trace of the page's main thread. Durations are milliseconds of CPU time, so they exclude time spent waiting for a
- * core on a busy machine.
- */
+/** A trace of the page's main thread. Durations are milliseconds of CPU time, so they exclude time spent waiting for a core. */
 export interface Trace {
   /** The spans during which JavaScript ran, in order and without overlaps. */
   script: readonly TraceSpan[]

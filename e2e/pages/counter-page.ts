@@ -60,10 +60,7 @@ export class CounterPage {
     return Number(text?.replace(/\D/g, ''))
   }
 
-  /**
-   * Moves the keyboard focus to a row, such as `Balcony, row T`. The row's seats then become `option` elements,
-   * positioned where the seats are drawn.
-   */
+  /** Focuses a row, such as `Balcony, row T`. Its seats then become `option` elements, positioned where they are drawn. */
   async goToRow(row: string): Promise<void> {
     const [section = '', label = ''] = row.split(', row ')
     await this.page.getByLabel('Go to section').selectOption({ label: section })

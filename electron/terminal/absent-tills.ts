@@ -53,10 +53,7 @@ async function readTills({ connection, replica }: Uses<'connection' | 'replica'>
   return { tills, since: { clusterId, era: restoreEpochIn(replica.state) } }
 }
 
-/**
- * Builds the transaction parts that record, for each other till that needs it, that its numbers were read from printed
- * documents.
- */
+/** Records, for each other till that needs it, that its numbers were read from printed documents. */
 export async function papersDue(
   options: Uses<'connection' | 'replica' | 'terminalId'>,
   gap?: StoredTerminal['gap'],

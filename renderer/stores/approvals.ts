@@ -10,10 +10,7 @@ import { useDrawers } from './drawers'
 import { untilNextTry } from './next-try'
 import { useSession, useUser } from './session'
 
-/**
- * Caches the approvers, so that the next form can show them immediately. `last` is the most recent approver, who is
- * selected by default.
- */
+/** Caches the approvers, so that the next form can show them immediately. The `last` approver is selected by default. */
 const useApprovers = create<{ approvers?: readonly Approver[]; last?: string }>(() => ({}))
 
 /** Whether the signed-in user needs a supervisor's approval for `step`. */

@@ -17,8 +17,5 @@ export const followCardDesk = () =>
 /** Asks the terminal to stop a task. The task's outcome shows whether it was stopped. */
 export const abortCardTask = (taskId: string) => void terminal.cardTerminal.abort({ taskId }).catch(() => {})
 
-/**
- * Whether this till controls its card terminal. If so, the till sends refunds automatically, and the cashier must not key
- * them in by hand.
- */
+/** If this till controls its card terminal, it sends refunds automatically, and the cashier must not key them in by hand. */
 export const drivesCards = (): boolean => useTerminal.getState().welcome?.cardDevice === 'driven'

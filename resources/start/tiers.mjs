@@ -1,7 +1,4 @@
-/**
- * Defines the tiers behind `npm test`, `npm run test:long` and `npm run soak`. See docs/internals/testing.md for which
- * test belongs where.
- */
+/** Defines the tiers behind `npm test`, `npm run test:long` and `npm run soak`. See docs/internals/testing.md. */
 
 import { foldersOf } from './capabilities.mjs'
 import { sourceChecks, unitTests, vitestStep } from './check-steps.mjs'

@@ -17,10 +17,7 @@ const plainLetters: Record<string, string> = {
 }
 const unusual = new RegExp(`[${Object.keys(plainLetters).join('')}]`, 'g')
 
-/**
- * Normalises text for searching: converts to lower case, strips accents, and replaces everything except letters and
- * digits with single spaces.
- */
+/** Converts text to lower case, strips accents, and replaces everything except letters and digits with single spaces. */
 export function folded(text: string): string {
   if (/^[a-zA-Z\d]*$/.test(text)) return text.toLowerCase()
   return text

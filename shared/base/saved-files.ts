@@ -1,7 +1,4 @@
-/**
- * The file types that a page is allowed to save, mapped from extension to MIME type. The desktop application refuses all
- * others.
- */
+/** The file types that a page is allowed to save. The desktop application refuses all others. */
 export const fileTypes = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',

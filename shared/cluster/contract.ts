@@ -256,10 +256,7 @@ const clusterHealth = z.looseObject({
   /** The number of sales in progress across all tills. */
   openBaskets: z.number().int(),
   runBy,
-  /**
-   * Whether this till's etcd user is allowed to run maintenance tasks. With etcd authentication enabled, only `root` is
-   * allowed.
-   */
+  /** Whether this till's etcd user is allowed to run maintenance tasks. With authentication enabled, only `root` is allowed. */
   mayMaintain: z.boolean(),
   task: taskState.optional(),
 })

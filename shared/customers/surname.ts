@@ -1,9 +1,6 @@
 import { folded, joined } from '../base/folded'
 
-/**
- * Matches a space between names. A space after a Gaelic prefix or before `family` is excluded, because those words stay
- * with the surname.
- */
+/** Matches a space between names, except after a Gaelic prefix or before `family`, because those words stay with the surname. */
 const betweenNames =
   /(?<!^Ó|\s(?:[ÓO]['’]?|N[íi]|U[íi]|Mc|(?:Mac|Nic|Mhic)(?: an| Giolla)?))\s+(?!\s|family$)/i
 /** Trailing text that is not a surname: a remark, companions, or a suffix such as `Jr.` */

@@ -20,10 +20,7 @@ import { businessDay, drawerNumber, shiftMark } from './shift-mark'
 /** Staff names, keyed by username. */
 const people = z.record(z.string(), z.string())
 
-/**
- * A cash count that is queued in this till's data folder until the cluster is reachable. The shift is then closed
- * automatically.
- */
+/** A cash count that is queued in this till's data folder until the cluster is reachable. The shift then closes automatically. */
 export const provisionalCount = z.looseObject({
   operationId: id,
   shift: shiftMark,

@@ -8,20 +8,14 @@ export const eventRefusals = {
     status: 409,
     data: z.looseObject({
       places: z.array(placeRef),
-      /**
-       * Set if a multi-part step stopped midway. `done` lists the places already unblocked, and `left` lists those still
-       * blocked.
-       */
+      /** Set if a multi-part step stopped midway. `done` lists the unblocked places, and `left` lists those still blocked. */
       done: z.array(placeRef).optional(),
       left: z.array(placeRef).optional(),
     }),
   },
   /** An area cannot shrink below the number of its claimed places. */
   CAPACITY_CLAIMED: { status: 409, data: z.looseObject({ areaName: z.string(), claimed: z.number() }) },
-  /**
-   * An event, area or ticket type cannot be removed while it has claimed places. Claimed places also prevent changing the
-   * event's currency.
-   */
+  /** An event, area or ticket type cannot be removed while it has claimed places. Nor can the event's currency be changed. */
   STILL_CLAIMED: {
     status: 409,
     data: z.looseObject({ name: z.string(), start: z.string().optional(), claimed: z.number() }),

@@ -26,10 +26,7 @@ export function sidesOf(section: Section, stage: Stage | undefined): [Facing, ..
   return [side({ x: -y, y: x }), side({ x: y, y: -x }), side({ x, y }), side({ x: -x, y: -y })]
 }
 
-/**
- * The side of the stage that a row faces. A row beyond a corner faces the side that is parallel to the row. A table faces
- * the long side.
- */
+/** A row beyond a corner faces the side of the stage that is parallel to the row. A table faces the long side. */
 export function sideFaced(
   sides: readonly [Facing, ...Facing[]],
   seats: readonly Point[],

@@ -28,10 +28,7 @@ export function extent(values: readonly number[]): {
 /** If two seats are closer than this many seat widths, no other seat fits between them. */
 const touchingBelow = 1.4
 
-/**
- * Sorts a row's seats into physical order by repeatedly adding the seat nearest to either end. This works for any
- * numbering and any shape of row.
- */
+/** Sorts a row's seats by repeatedly adding the seat nearest to either end. This works for any numbering and any shape of row. */
 export function inOrder(seats: readonly Seat[]): Seat[] {
   const runsSideways = extent(seats.map(seat => seat.x)).length >= extent(seats.map(seat => seat.y)).length
   const along = (a: Seat, b: Seat) => (runsSideways ? a.x - b.x : a.y - b.y) || a.slot - b.slot

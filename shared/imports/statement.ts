@@ -4,10 +4,7 @@ import { sum } from '../orders/worth'
 import { sharesOf } from '../seasons/shares'
 import type { StatementRow } from './contract'
 
-/**
- * What an agency owes for an order, by performance. This is the value of the valid tickets on its lists, less its later
- * refunds.
- */
+/** What an agency owes for an order, by performance: the value of the valid tickets on its lists, less its later refunds. */
 export function statementOf({ number, elsewhere, payments, refunds }: Order): StatementRow[] {
   if (payments[0]?.method !== 'agency' || !elsewhere) return []
   const valid = elsewhere.tickets.filter(ticket => !ticket.isCancelled)

@@ -290,8 +290,5 @@ export function madeAt({
   )
 }
 
-/**
- * Whether an amount is non-zero. Screens omit the zero payment that completes a free order, or a reservation fully
- * covered by its deposit.
- */
+/** Screens omit the zero payment that completes a free order, or a reservation fully covered by its deposit. */
 export const isSomething = ({ amountMinor }: { amountMinor: number }): boolean => amountMinor !== 0

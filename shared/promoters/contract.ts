@@ -116,10 +116,7 @@ export const promotersContract = {
   quotas: reads('manager')
     .input(z.strictObject({ presenter: z.string().max(160) }))
     .output(z.array(quotaRow)),
-  /**
-   * Resizes the quota to `places`. Growing it blocks the ticket type's last available places, and shrinking it releases
-   * the quota's first places.
-   */
+  /** Growing the quota blocks the ticket type's last available places, and shrinking it releases the quota's first places. */
   setQuota: writes('manager')
     .input(
       z.strictObject({

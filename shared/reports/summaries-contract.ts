@@ -6,10 +6,7 @@ import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { summaryFolder } from './summaries'
 
-/**
- * Why a summary has not been written: the folder is missing, unwritable or full, another write error occurred, or the
- * reports could not be read.
- */
+/** The summary's folder is missing, unwritable or full, another write error occurred, or the reports could not be read. */
 const summaryProblem = z.enum(['missing', 'denied', 'full', 'failed', 'unread'])
 export type SummaryProblem = z.infer<typeof summaryProblem>
 

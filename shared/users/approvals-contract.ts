@@ -6,10 +6,7 @@ import { stepNames, stepsAlone } from './approvals'
 import { pin } from './pin'
 import { presentPassword } from './session-contract'
 
-/**
- * The token that a page receives in exchange for a PIN and sends with its request. It is valid for one step and expires
- * after a few minutes.
- */
+/** A page receives this token in exchange for a PIN. It is valid for one step and expires after a few minutes. */
 export const approval = z.string().min(1).max(80)
 
 /** A user who has a PIN. The PIN is only revealed in the demo. */

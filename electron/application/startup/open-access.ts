@@ -7,10 +7,7 @@ import { createAccess, type TillAccessService } from '../../services/tills/acces
 import type { Services } from '../capabilities'
 import type { AppOptions } from './options'
 
-/**
- * Opens the service that shows and changes which cluster the terminal uses. It works even while the cluster refuses the
- * terminal.
- */
+/** This service shows and changes which cluster the terminal uses. It works even while the cluster refuses the terminal. */
 export function openAccess(
   options: AppOptions,
   services: () => Services | undefined,

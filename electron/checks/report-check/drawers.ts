@@ -17,10 +17,7 @@ export interface Cash {
   drawers: readonly Drawer[]
 }
 
-/**
- * Two versions of one figure for a shift or drawer: the one stated in the Z report or shift, and the one calculated from
- * the orders and movements.
- */
+/** A figure as stated in the Z report or shift, and the same figure as calculated from the orders and movements. */
 export interface CashFigure {
   currency: string
   report: 'z-report' | 'drawer'

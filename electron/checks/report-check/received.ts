@@ -2,10 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { type EntryTime, wasPaid } from './entries'
 import { paidBackIn } from './money'
 
-/**
- * The amounts that an order paid into the drawers and the bank (`net`), and the amounts that it took from gift cards and
- * vouchers (`spent`).
- */
+/** What an order paid into the drawers and the bank (`net`), and what it took from gift cards and vouchers (`spent`). */
 export function* receivedEntries(order: Order) {
   for (const payment of order.payments) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit } = payment

@@ -65,10 +65,7 @@ export const oldCode = aggregate('old-code', ['code', 'orderId'], z.looseObject(
   since: '0.11.0',
 })
 
-/**
- * Records an agency's allocation for a performance. The record outlives the allocation, so that the agency's final list
- * is still expected.
- */
+/** Records an agency's allocation. The record outlives the allocation, so that the agency's final list is still expected. */
 export const agencyList = aggregate(
   'agency-list',
   ['eventId', 'agency'],

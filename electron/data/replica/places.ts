@@ -53,10 +53,7 @@ export type RequiredPlace = Pick<Place, 'eventId' | 'areaId' | 'slot'> & {
   ends?: EndedPlace
 }
 
-/**
- * The rivals of a place: other places that occupy the same space. A transaction that claims the place must check that its
- * rivals are unclaimed.
- */
+/** Rivals are other places that occupy the same space. A transaction that claims a place must check that they are unclaimed. */
 export function rivalsOf(state: ReplicaState, place: Omit<RequiredPlace, 'ends'>): RequiredPlace[] {
   const { eventId, areaId, slot, placeLabel } = place
   const inventory = state.inventories.get(eventId)

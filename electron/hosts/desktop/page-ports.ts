@@ -4,10 +4,7 @@ import { overMessagePort } from '../../application/router/serve-message-port'
 import type { Log } from '../../platform/logging/log'
 import { isFromOurPage } from './page-origin'
 
-/**
- * Gives a page a port to the router on request. The page uses this port for every call except those that print the page
- * (page-printing.ts).
- */
+/** A page requests a port to the router, and uses it for every call except those that print the page (page-printing.ts). */
 export function handOutPorts(servePage: (port: PagePort) => void, log: Log): void {
   ipcMain.on('ticketcd:request-port', event => {
     if (!isFromOurPage(event)) {

@@ -37,10 +37,7 @@ import { type CancellationDependencies, readEvent } from './parts'
 /** Search results expire after this time, because a recovery may have restored orders. */
 const searchLastsMs = 10 * 60_000
 
-/**
- * For each order, the time at which the email about the event's cancellation or new date is sent. `Infinity` if the email
- * might never be sent.
- */
+/** When each order's email about the cancellation or new date is sent. `Infinity` if the email might never be sent. */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
 export function createConcerned(

@@ -64,10 +64,7 @@ export async function openOwnScans(path: string, list: DoorList, { log }: Uses<'
     )
 
   return {
-    /**
-     * Records the scans' status with immediate effect. Resolves once the journal is written and, for new scans, flushed
-     * to disk.
-     */
+    /** Records the status with immediate effect. Resolves once the journal is written and, for new scans, flushed to disk. */
     async note(scans: readonly DoorScan[], is: ScanStatus): Promise<void> {
       const noted = scans.map((scan): ScanLogLine => ({ v: 1, scan, is }))
       if (noted.length === 0) return

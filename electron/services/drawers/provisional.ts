@@ -15,10 +15,7 @@ const lookAgainMs = 500
 /** Counts entered while the cluster was unreachable. They survive a restart. */
 export interface ProvisionalCounts {
   list(): ProvisionalCount[]
-  /**
-   * Keeps a shift's first count until it has been used to close the shift. Later counts are ignored. @throws Refusal
-   * `DISK_FAILED`
-   */
+  /** Keeps a shift's first count until it is used to close the shift. Later counts are ignored. @throws Refusal `DISK_FAILED` */
   add(count: ProvisionalCount): Promise<ProvisionalCount>
   close(): Promise<void>
 }

@@ -84,10 +84,7 @@ function partsOf(rule: HoldRule['whenSoldOut'], areaId: string, zone: string | u
   return { never: [], section: [section], price: [price], either: [section, price] }[rule]
 }
 
-/**
- * The sections and price zones that have sold out: they have had a sale, and no ordinary place is available or merely in
- * a basket.
- */
+/** A section or price zone is sold out if it has had a sale, and no ordinary place is available or merely in a basket. */
 function soldOutParts({ areas }: EventInventory): Set<string> {
   const [selling, open] = [new Set<string>(), new Set<string>()]
   for (const [areaId, kept] of areas) {

@@ -48,10 +48,7 @@ const statuses: Partial<Record<string, MailCause>> = {
   '7.30': 'no-passwords',
 }
 
-/**
- * Determines whether the problem is with this message or with the venue's account. Uses the response text if the status
- * is vague.
- */
+/** Determines whether the problem is with this message or the venue's account. Uses the response text if the status is vague. */
 function causeOfAnswer({ code, command = '', response }: SmtpError, reply: number): MailCause {
   const words = withoutAddresses(String(response))
   const [, status = ''] = /^\d{3}[ -]#?[45]\.(\d+\.\d+)/.exec(words) ?? []
@@ -75,8 +72,5 @@ function causeOfAnswer({ code, command = '', response }: SmtpError, reply: numbe
   return isPolicy && !/recipient/i.test(words) ? 'sender' : 'recipient'
 }
 
-/**
- * The server's certificate is always verified. If the venue has configured its own certificate, that certificate is
- * trusted instead.
- */
+/** The server's certificate is always verified. If the venue has configured its own certificate, that one is trusted instead. */
 export const trustOf = ({ certificate }: Server) => (certificate ? { ca: certificate } : {})

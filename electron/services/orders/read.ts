@@ -57,10 +57,7 @@ export async function outcomeOf(
   return order?.status === 'abandoned' ? 'given-up' : order
 }
 
-/**
- * Decodes an order that was read elsewhere. Returns undefined if it is missing or unreadable; the audit reports
- * unreadable orders.
- */
+/** Returns undefined if the order is missing or unreadable. The audit reports unreadable orders. */
 export function orderIn(kv: Pick<KeyValue, 'value'> | undefined): Order | undefined {
   const decoded = kv && keyspace.order.decode(kv.value)
   return decoded?.ok && decoded.value.status !== 'abandoned' ? decoded.value : undefined

@@ -13,10 +13,7 @@ interface Batches extends Service<'pickUps', 'print' | 'stopPrinting' | 'documen
   isPrinting(eventId: string): boolean
 }
 
-/**
- * Prints envelopes one at a time, so that a sale's tickets can be printed in between. It also means that a jam affects
- * only one envelope.
- */
+/** Prints envelopes one at a time, so that a sale's tickets can be printed in between and a jam affects only one envelope. */
 export function createBatches(parts: CollectionDependencies, onChange: () => void): Batches {
   const { connection, replica, terminalId, orders, paper, signal, log } = parts
   const running = new Map<string, { isStopped: boolean }>()

@@ -62,10 +62,7 @@ async function untilItWorks(work: () => Promise<void>): Promise<void> {
     }
 }
 
-/**
- * Starts a real CUPS server with these printers. It listens only on a socket in its own folder and does not advertise the
- * printers.
- */
+/** Starts a real CUPS server that listens only on a socket in its own folder and does not advertise the printers. */
 export async function startCups(printers: Record<string, string>) {
   const root = await mkdtemp(join(tmpdir(), 'cups-'))
   const at = (name: string) => join(root, name)

@@ -16,10 +16,7 @@ const wanted: Record<string, readonly Recognised['is'][] | undefined> = {
 export const isUnknownCard = ({ is }: Recognised): boolean =>
   focusedField()?.dataset.takesScans === 'known-code' && (is === 'code' || is === 'product')
 
-/**
- * Whether a burst of keys without Enter or Tab counts as a scan. It does if the field expects a scan or the keys look
- * like a barcode.
- */
+/** A burst of keys without Enter or Tab counts as a scan if the field expects a scan or the keys look like a barcode. */
 export const isScanIn = (field: ScanTargetField, scan: ScannerBurst): boolean =>
   field.dataset.takesScans !== undefined || !['code', 'text', 'other'].includes(guess(scan).is)
 

@@ -47,10 +47,7 @@ export const isNeeded = (topology: Topology, computer: VenueComputer): boolean =
 
 export type ComputerAction = keyof typeof text.acts
 
-/**
- * The admin actions currently available for a computer. The only action that is allowed to stop sales is revoking a
- * stolen computer's access.
- */
+/** The admin actions that are currently available. Only revoking a stolen computer's access is allowed to stop sales. */
 export function actsFor(topology: Topology, computer: VenueComputer): ComputerAction[] {
   if (!topology.isShared || !topology.canSell || computer.isThroughFirst) return []
   const { role, keepsData, isOn, isThis } = computer

@@ -130,10 +130,7 @@ export function blankArea(taken: readonly AreaDraft[]): AreaDraft {
   return { areaId, kind: 'general-admission', name: '', capacity: '' }
 }
 
-/**
- * Whether two parts of a draft are equal. Comparing JSON is safe, because they are plain data whose keys are always in
- * the same order.
- */
+/** Comparing JSON is safe, because the parts of a draft are plain data whose keys are always in the same order. */
 export function saysTheSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }

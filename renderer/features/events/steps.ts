@@ -132,10 +132,7 @@ function ticketSteps(
   return [...steps, ...gone]
 }
 
-/**
- * Splits two lists into the items that are only in `before`, the pairs that are in both, and the items that are only in
- * `after`.
- */
+/** Returns the items that are only in `before`, the pairs that are in both lists, and the items that are only in `after`. */
 export function parted<T>(
   before: readonly T[],
   after: readonly T[],

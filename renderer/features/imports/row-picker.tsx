@@ -14,10 +14,7 @@ interface RowPickerProps {
 /** Plans with more seats than this are too dense to click on here, so only the list is shown. */
 const seatsAtMost = 3_000
 
-/**
- * A clickable view of the plan's rows, showing where the file's seats would be in each row. Keyboard users use the list
- * above it.
- */
+/** A clickable view of the plan's rows that shows where the file's seats would be. Keyboard users use the list above it. */
 export function RowPicker({ venue, areas, seats, chosen, onChoose }: RowPickerProps) {
   const rows = areas.flatMap(area =>
     (venue.sections[area.sectionId ?? ''] ?? []).map(row => ({ ...row, key: rowKey(area, row), area })),

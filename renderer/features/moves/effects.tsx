@@ -5,10 +5,7 @@ import { moveText } from '../../ui/text/later'
 
 const text = moveText.effects
 
-/**
- * Summarises what stays the same and what changes, one sentence per point. `moving` is the number of customers who get a
- * different seat.
- */
+/** Summarises what stays the same and what changes. `moving` is the number of customers who get a different seat. */
 export function Effects({
   effects: { seats, tickets, blocks, standing, unsold },
   moving,

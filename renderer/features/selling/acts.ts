@@ -248,10 +248,7 @@ export function erase(): void {
   useDesk.setState(({ typed }) => ({ typed: typed.slice(0, -1) }))
 }
 
-/**
- * Handles Enter: confirms that money was returned, accepts the notice's offer, or completes the sale with the cash amount
- * typed.
- */
+/** Handles Enter: confirms that money was returned, accepts the notice's offer, or completes the sale with the typed amount. */
 export function confirm(): void {
   answersQuestion()
   const { typed } = useDesk.getState()

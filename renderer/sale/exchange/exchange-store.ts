@@ -96,10 +96,7 @@ const remembered = z.object({
 })
 const storageName = 'ticketcd.exchange'
 
-/**
- * Creates the store for a till's exchange. An exchange starts on an order's page, is completed at the counter and
- * survives a reload.
- */
+/** An exchange starts on an order's page, is completed at the counter and survives a reload. */
 export function createExchangeStore(memory: TillMemory) {
   const { exchange, done, stopped } = recalled(memory, storageName, remembered) ?? {}
   const store = create<ExchangeState>(() => ({

@@ -41,10 +41,7 @@ const restrictedView = seatKinds.indexOf('restricted-view')
 /** The opacity of seats that the legend's filter does not highlight. */
 const dimmed = 0.22
 
-/**
- * Draws a board's seats according to their state. If the seats are too small, draws the sections instead, each with its
- * number of available seats.
- */
+/** Draws seats according to their state. If they are too small, draws each section with its number of available seats instead. */
 export function drawingOf(shown: SectionsShown): SeatDrawing {
   const { board, zoneColours, filter } = shown
   const { plan, looks } = board

@@ -168,8 +168,5 @@ function numberLines(
   ]
 }
 
-/**
- * The first characters of the report's hash, such as `3F9A-07C2-B1D4-66E0`. The hash seals the report's sales and all
- * earlier reports.
- */
+/** The start of the report's hash, such as `3F9A-07C2-B1D4-66E0`. The hash seals the report's sales and all earlier reports. */
 const checkCodeOf = ({ hash }: Closing) => hash.slice(0, 16).toUpperCase().match(/.{4}/g)?.join('-')

@@ -148,10 +148,7 @@ export function between(from: FoundSeat, to: FoundSeat): PlanSelection {
   )
 }
 
-/**
- * The index in `seats` that corresponds to a seat in another row. An end seat maps to the same end, and any other seat
- * maps to the nearest one.
- */
+/** Maps a seat in another row to an index in `seats`. An end seat maps to the same end, and any other seat to the nearest one. */
 function placeLike({ row, seat }: FoundSeat, seats: readonly PlanSeat[]): number {
   const isAtEnd = row.seats.length > 1 && (seat === row.seats[0] || seat === row.seats.at(-1))
   const far = seats.map((other, n) =>

@@ -5,10 +5,7 @@ import { id } from '../../base/ids'
 declare function btoa(bytes: string): string
 declare function atob(text: string): string
 
-/**
- * The prefix for a seat id that holds another program's id in base64. It is used when that id has characters that our ids
- * do not allow.
- */
+/** The prefix for a seat id that holds another program's id in base64, because that id has characters that ours do not allow. */
 const wrapped = '_.'
 
 /** The seat id for another program's id. @returns undefined if that id is empty or longer than 88 bytes */

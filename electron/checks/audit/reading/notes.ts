@@ -3,10 +3,7 @@ import type { AuditViolation } from '../rule'
 import type { Facts } from './facts'
 import type { DecodedRecord } from './read'
 
-/**
- * The context passed to a `FactCollector`: the facts so far, and `shared`, which interns strings that recur in thousands
- * of keys.
- */
+/** Passed to a `FactCollector`. Holds the facts so far, and `shared`, which interns strings that recur in thousands of keys. */
 export interface Notebook {
   facts: Facts
   shared(text: string): string

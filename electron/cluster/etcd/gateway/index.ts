@@ -29,10 +29,7 @@ export interface GatewayOptions {
 /** Longer than the long-poll timeout. */
 const webIdleMs = 2 * keptBackMs
 
-/**
- * Terminates TLS from the local network, checks the client's certificate, and forwards the traffic to the nodes, which
- * listen only on loopback.
- */
+/** Terminates TLS from the local network, checks the client's certificate, and forwards traffic to the loopback-only nodes. */
 export interface Gateway {
   /** The ports that currently forward to a node. */
   readonly ports: readonly number[]

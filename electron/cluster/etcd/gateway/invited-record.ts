@@ -10,10 +10,7 @@ const invitedTill = z.object({
   folder: z.string(),
   /** The address at which the till last reached this computer. */
   address: z.string(),
-  /**
-   * The SHA-256 of each of the till's certificates, newest last. Older certificates are accepted until the till uses the
-   * newest.
-   */
+  /** The SHA-256 of each of the till's certificates, newest last. Older ones are accepted until the till uses the newest. */
   fingerprints: z.array(z.string()),
   /** When the newest certificate expires. */
   until: z.iso.datetime(),

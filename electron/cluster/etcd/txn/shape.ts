@@ -1,9 +1,6 @@
 import type { Op, Txn } from '../model'
 
-/**
- * Describes a malformed transaction for the log by counting its comparisons and operations at each level. No keys or
- * values are included.
- */
+/** Counts a malformed transaction's comparisons and operations at each level, for the log. No keys or values are included. */
 export function shapeOf({ compare, success, failure = [] }: Txn): string {
   return `${compare.length} compares, then ${listShape(success)}, else ${listShape(failure)}`
 }

@@ -85,10 +85,7 @@ export function mirror(options: MirrorOptions): Mirror {
     }
   }
 
-  /**
-   * Retries until a snapshot succeeds. An attempt can fail during a leader election, or if the history is compacted
-   * during a long snapshot.
-   */
+  /** Retries, because a snapshot can fail during a leader election, or if the history is compacted during a long snapshot. */
   const nextSnapshot = async (): Promise<{ picture: MirrorTarget; snapshot: WatchSnapshot }> => {
     for (let tries = 1; ; tries++) {
       const picture = onSnapshot()

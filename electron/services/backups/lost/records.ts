@@ -11,10 +11,7 @@ export interface LostRecord {
   lost: StoredLostSale
 }
 
-/**
- * Everything that is missing from one order. It is recovered or written off as a whole, because each step builds on the
- * previous one.
- */
+/** Everything missing from one order. It is recovered or written off as a whole, because each step builds on the previous one. */
 export interface LostOrderChanges {
   /** The unresolved records, oldest first. */
   records: LostRecord[]

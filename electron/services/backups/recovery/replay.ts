@@ -208,10 +208,7 @@ async function endBasketsOf({ connection }: ReplayOptions, change: JournalledCha
 
 const comparedSinglyUpTo = 50
 
-/**
- * Builds the compares that check that the keys are unchanged since they were read (after `revision`). Large sets are
- * compared as one range per kind.
- */
+/** Checks that the keys are unchanged since they were read (after `revision`). Large sets are compared as one range per kind. */
 function asRead(
   writes: readonly JournalledWrite[],
   found: ReadonlyMap<string, KeyValue>,

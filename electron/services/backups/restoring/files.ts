@@ -50,10 +50,7 @@ export async function findBackup({ folder, name }: ChosenBackup): Promise<Backup
   return file
 }
 
-/**
- * Caches the result of checking the last file for as long as the file is unchanged, so that a restore does not repeat the
- * preview's check.
- */
+/** Caches the result for the last file while that file is unchanged, so that a restore does not repeat the preview's check. */
 export function checkingOnce<Found>(check: (path: string) => Promise<Found>) {
   let last: { mark: string; found: Found } | undefined
   return async ({ folder, name }: ChosenBackup): Promise<Found> => {

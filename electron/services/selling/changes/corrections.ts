@@ -14,10 +14,7 @@ interface Correction {
   correctWithinMs: number
 }
 
-/**
- * Corrects a payment that was recorded as card instead of cash, or vice versa. Any refund due is corrected too. The
- * amount is unchanged.
- */
+/** Corrects a payment from card to cash, or vice versa. Any refund due is corrected too. The amount is unchanged. */
 export function correctPaymentPlan(
   step: Correction & { method: Extract<PaymentMethod, 'cash' | 'card'>; voidWithinMs: number },
 ): PlanStep {

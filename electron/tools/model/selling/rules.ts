@@ -1,9 +1,6 @@
 import type { RuleFilter as AnyKeeps } from '../model'
 
-/**
- * The real code follows all these protocol rules. The model can disable each one, and `scenarios.ts` shows what then goes
- * wrong.
- */
+/** The real code follows all these rules. The model can disable each one, and `scenarios.ts` shows what then goes wrong. */
 export const rules = {
   // Ownership
   claimAbsent: 'a claim is created only if the seat has no claim',

@@ -39,10 +39,7 @@ export function Follow({ eventId }: { eventId: string }) {
   )
 }
 
-/**
- * Lets a subscriber choose how few places must be left before they are notified. Thresholds that have already been passed
- * are not offered.
- */
+/** Lets a subscriber choose how few places must be left before they are notified. Thresholds already passed are not offered. */
 export function LimitPicker({ eventId, limit }: { eventId: string; limit?: number | undefined }) {
   const left = useEvents(state => state.events?.get(eventId)?.left ?? 0)
   const waits = useLists(

@@ -115,10 +115,7 @@ function EventRow({ event, timeZone }: { event: ClusterEvent; timeZone: string }
   )
 }
 
-/**
- * Asks the browser for permission to show notifications while the window is hidden. The desktop application always has
- * this permission.
- */
+/** Asks the browser for permission to show notifications while the window is hidden. The desktop application always has it. */
 function NotifyMe() {
   const [permission, setPermission] = useState(() =>
     'Notification' in window ? Notification.permission : undefined,

@@ -24,10 +24,7 @@ const samePressMs = 500
 
 type LayoutPageView = 'editor' | 'typing' | 'import'
 
-/**
- * The page for a layout's latest plan. Here the plan is typed, imported or drawn, saved automatically as a draft, and
- * published.
- */
+/** The page where a layout's latest plan is typed, imported or drawn, saved automatically as a draft, and published. */
 export function LayoutPage(id: LayoutId) {
   return <WithLayout {...id}>{found => <Layout {...found} />}</WithLayout>
 }

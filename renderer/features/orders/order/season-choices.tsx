@@ -6,10 +6,7 @@ import { ordersText } from '../../../ui/text/later'
 import { ticketKey } from '../rules/ticket-key'
 import type { TicketSelection } from './use-choice'
 
-/**
- * If an order has tickets for several people, shows a button for each season ticket. The button ticks all of that
- * ticket's dates.
- */
+/** If an order has tickets for several people, shows a button for each season ticket, which ticks all of its dates. */
 export function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; choice: TicketSelection }) {
   const tickets = seasonTicketsIn(kept).filter(dates => dates.length < kept.length)
   if (tickets.length === 0) return null

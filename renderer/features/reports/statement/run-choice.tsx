@@ -27,10 +27,7 @@ interface Ticks {
   onChosen(eventIds: readonly string[]): void
 }
 
-/**
- * A checklist of productions, each of which expands to show its dates. Selected productions stay listed regardless of the
- * search text.
- */
+/** A checklist of productions that expand to show their dates. Selected productions stay listed regardless of the search text. */
 export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly SettlementRun[] }) {
   const runWords = useRunWords()
   const [typed, setTyped] = useState('')

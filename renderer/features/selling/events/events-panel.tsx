@@ -54,10 +54,7 @@ const listId = 'counter-events'
 /** How often the list checks for past events to remove. */
 const lookEveryMs = 15 * 60_000
 
-/**
- * Lists every event that can still be sold, by day. The user narrows the list down with the search field, the chips and
- * the arrow keys.
- */
+/** Lists every event that can still be sold, by day. The search field, the chips and the arrow keys narrow the list down. */
 export function EventsPanel({
   chosenId,
   onChoose,

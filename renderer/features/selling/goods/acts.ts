@@ -33,10 +33,7 @@ export function donate(piece: GoodsItem, correct = () => toggleTool('donation'))
   )
 }
 
-/**
- * The change from the typed cash amount, if the customer can donate it. After the donation, the total equals the cash
- * amount exactly.
- */
+/** The change from the typed cash amount, if the customer can donate it. After the donation, the total equals that amount. */
 export function changeToKeep(typed: string, { totalMinor, currency = '', exchange }: Bill): number {
   const isPossible = !exchange && useTerminal.getState().welcome?.goods?.takesDonations
   return isPossible ? Math.max(0, (typedMinor(typed, currency) ?? 0) - totalMinor) : 0

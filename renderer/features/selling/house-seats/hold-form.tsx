@@ -29,10 +29,7 @@ interface HoldFormProps {
   onHold(terms: BlockTerms, isInRun: boolean): unknown
 }
 
-/**
- * To hold the seats, the user only has to type the hold type's letter and press Enter. Shift+Enter holds them for the
- * whole run.
- */
+/** Typing the hold type's letter and pressing Enter holds the seats. Shift+Enter holds them for the whole run. */
 export function HoldForm({
   ref,
   rules,

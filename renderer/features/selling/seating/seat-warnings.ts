@@ -22,10 +22,7 @@ export interface SeatingResult {
   count?: number
 }
 
-/**
- * Warns the cashier about seating problems that the customer would only notice in the hall. A refusal takes priority over
- * the warning.
- */
+/** Warns about seating problems that the customer would only notice in the hall. A refusal takes priority over the warning. */
 export async function warnOfSeats(
   choice: EventSelection,
   { lacking = 0, byHand, beside = 0, count = 0 }: SeatingResult,

@@ -4,10 +4,7 @@ import { mayCall } from '#shared/users/roles'
 import { accountProblems } from '../../../ui/account'
 import { pinText } from '../../../ui/text'
 
-/**
- * An admin's unsaved changes to a user. Saving them leaves the other fields alone, even if someone else has changed those
- * fields in the meantime.
- */
+/** Saving these changes to a user leaves the other fields alone, even if someone else has changed them in the meantime. */
 export interface StaffDraft {
   changes: Partial<StaffRecord>
   /** If empty, the current password is kept. */

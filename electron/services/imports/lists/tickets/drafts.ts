@@ -41,10 +41,7 @@ interface DraftDependencies {
   entered(): ReturnType<typeof enteredTickets>
 }
 
-/**
- * Keeps drafts of the venue's orders while the rows of one imported order change them. The drafts are written after the
- * last row.
- */
+/** Keeps drafts of the venue's orders while an imported order's rows change them. The drafts are written after the last row. */
 export function createDrafts(
   { parts, importId }: ListImportContext,
   { orders, places, matched, buyerOf, entered }: DraftDependencies,

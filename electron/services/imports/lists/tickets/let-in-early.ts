@@ -24,10 +24,7 @@ import type { ListImportDependencies } from '../shelf'
 const { entry } = keyspace
 const dayMs = 86_400_000
 
-/**
- * Shares out the passages of a party that was admitted with one barcode. Each person gets one of `keys`, until the keys
- * run out.
- */
+/** Shares out the passages of a party that was admitted with one barcode. Each person gets one of `keys`, until they run out. */
 function sharedOut(passages: readonly Passage[], keys: readonly string[]): Map<string, Passage[]> {
   const shared = new Map<string, Passage[]>()
   for (const { despite: _, ...passage } of passages) {

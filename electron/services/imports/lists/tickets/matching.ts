@@ -274,9 +274,6 @@ export function saysOtherwise(
   )
 }
 
-/**
- * Whether a later list should still contain a ticket. It should if the ticket is valid (even if moved) or its agency
- * still owes money for it.
- */
+/** A later list should still contain a ticket if the ticket is valid (even if moved) or its agency still owes money for it. */
 export const isStillCounted = (match: TicketMatch): boolean =>
   !wasRefunded(match) || (match.order.elsewhere.agency !== undefined && wasPaidBackHere(match))

@@ -167,7 +167,7 @@ export const backupsText = {
   awaited: {
     title: 'Tills with possible missing sales',
     about:
-      'The cluster has lost some sales, and these tills have not yet reported theirs, so seats they sold may show as available. If you have replaced the primary, keep the old one switched off so that it cannot sell the same seats, and click “Stop waiting” next to it. Start the other tills, and their missing sales will be listed here.',
+      'Some sales records are missing from the cluster. Until these tills report their sales, seats they sold may show as available. If you have replaced the primary, keep the old one switched off so that it cannot sell the same seats, and click “Stop waiting” next to it. Start the other tills, and their missing sales will be listed here.',
     aboutShared:
       'Selling resumed without these tills, so seats they sold may show as available. Connect each one to the network and switch it on while the primary is running. It will rejoin the cluster and its sales will be recovered.',
     giveUp: 'Stop waiting',

@@ -65,7 +65,7 @@ export const productionText = {
     mixed: (days: string) =>
       `It is not clear which days “${days}” means. Give each its own time, or use a date range, such as Fri 19:30 from 12 Feb to 3 Mar.`,
     limit: (day: string) =>
-      `If “${day}” applies to the whole run, put it first and include the month, as in: from 12 Feb, Fri 19:30. Otherwise, add those dates afterwards.`,
+      `If “${day}” applies to the whole run, put it first and include the month, as in: from 12 Feb, Fri 19:30. If it applies to only some performances, add those separately once you have saved the run.`,
     exception: (time: string) =>
       `No performance starts at ${time} on that day, so there is nothing to exclude. To change a time, exclude the usual one and add the new one: Tue to Sat 19:30, not Thu 19:30, Thu 19:00.`,
     'whole-day': (word: string) =>

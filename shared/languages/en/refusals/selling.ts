@@ -131,7 +131,7 @@ function takenText(taken: readonly TakenPlace[]): string {
 function leftText(left: readonly PlacesLeft[]): string {
   const open = left.filter(area => area.left > 0)
   if (open.length === 0) return 'Nothing is left.'
-  return `Left: ${open.map(area => `${count(area.left)} in ${area.areaName}`).join(', ')}.`
+  return `Still available: ${open.map(area => `${count(area.left)} in ${area.areaName}`).join(', ')}.`
 }
 
 function stateText({ state, terminalId, sellerName, reason }: TakenPlace): string {

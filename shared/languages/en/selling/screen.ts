@@ -382,7 +382,7 @@ export const counterText = {
   counts: {
     none: {
       what: 'No tickets were added because the quantity was 0.',
-      next: 'Type 1 or more, then press the price key.',
+      next: 'Type a quantity of at least 1, then press the price key.',
     },
     ask: (n: number, priceName: string) => ({
       what: `${count(n)} × ${priceName}?`,

@@ -73,7 +73,7 @@ test('a performance is postponed, then cancelled within twenty key presses, and 
     await keys.press('Alt+x', 'Enter')
     await expect(main).toContainText('3 tickets become invalid, and €54.00 must be refunded')
     await keys.press('Alt+y')
-    await expect(main).toContainText('All tickets have been returned.')
+    await expect(main).toContainText('The tickets are no longer valid.')
     await expect(main).toContainText('Cash needed€36.00')
     await keys.press('Alt+t')
     await expect(main).toContainText('3 orders with no telephone number or email address')

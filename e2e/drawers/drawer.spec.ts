@@ -177,7 +177,7 @@ test(
     await colleague.getByRole('link', { name: 'Cash drawer', exact: true }).click()
     await expect(colleague.getByRole('heading', { name: 'Drawer 1' })).toBeVisible()
     await press('Control+Enter')
-    await expect(page.getByText('A card payment is still pending. If you compare now')).toBeVisible()
+    await expect(page.getByText('Not all card payments have been resolved. If you compare now')).toBeVisible()
     await press('Escape', 'F6')
     await tender
       .getByRole('button', { name: /charged/i })
@@ -271,7 +271,7 @@ test(
     await page.getByLabel('€50', { exact: true }).fill('3')
     await page.getByLabel('total for the whole day').fill('61')
     await press('Control+Enter')
-    await expect(page.getByText('A card refund has not been confirmed.')).toBeVisible()
+    await expect(page.getByText('Not all card refunds have been confirmed.')).toBeVisible()
     await page.getByRole('button', { name: /^Yes, compare/ }).click()
     await expect(page.getByText('Expected, whole day')).toBeVisible()
     await press('F2')

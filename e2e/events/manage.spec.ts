@@ -69,7 +69,7 @@ test(
         manage.page.getByText('2 tickets become invalid, and €27.50 must be refunded'),
       ).toBeVisible()
       await manage.page.keyboard.press('Alt+y')
-      await expect(manage.page.getByText('Cancelled. All tickets have been returned.')).toBeVisible()
+      await expect(manage.page.getByText('Cancelled. The tickets are no longer valid.')).toBeVisible()
     })
     await end(manage.page)
   },

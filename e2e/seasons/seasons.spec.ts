@@ -135,7 +135,7 @@ test(
     await expect(basket.getByRole('combobox')).toBeFocused()
     await hand.press('Escape', 'Escape')
     await expect(counter.notice).toContainText('choose the season tickets again')
-    await expect(page.getByRole('button', { name: /Hold 6 again/ })).toBeHidden()
+    await expect(page.getByRole('button', { name: /Add 6 again/ })).toBeHidden()
 
     await scan(page, number)
     await page

@@ -191,7 +191,7 @@ test.describe('numbered seats, keyboard only', () => {
 
     // The effect of Esc can be undone, even if it was pressed twice.
     await pressTwice(counter.page, 'Escape')
-    await expect(counter.notice).toContainText('Hold 2 again')
+    await expect(counter.notice).toContainText('Add 2 again')
     await expect(counter.basket).toContainText('The basket is empty')
     await press(counter, 'Enter')
     await expect.poll(() => counter.seatsHeld()).toEqual(before)

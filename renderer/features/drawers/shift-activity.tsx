@@ -116,7 +116,9 @@ export function ShiftActivity({
               title: text.what,
               cell: ({ action, dueMinor = 0, currency }) => (
                 <>
-                  {ordersText.what[action] ?? ordersText.otherStep}
+                  {action === 'refund' && dueMinor > 0
+                    ? ordersText.returnedAndDue
+                    : (ordersText.what[action] ?? ordersText.otherStep)}
                   {dueMinor > 0 && <p className="text-warn">{text.due(formatMoney(dueMinor, currency))}</p>}
                 </>
               ),

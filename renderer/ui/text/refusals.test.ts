@@ -168,10 +168,10 @@ describe('the message for a refusal', () => {
     const next = (data: RefusalData<'HOLD_EXPIRED'>) =>
       refusalSentence(new Refusal('HOLD_EXPIRED', data)).next
     expect(next({ stillFree: [free], gone: [] })).toBe(
-      'They are all still available, so you can hold them again.',
+      'They are all still available, so you can add them again.',
     )
     expect(next({ stillFree: [free], gone: [taken] })).toMatch(
-      /^1 of them can be held again\. Row F, seat 9 is held/,
+      /^1 of them can be added again\. Row F, seat 9 is held/,
     )
   })
 })

@@ -14,9 +14,10 @@ export const cancellingText = {
   },
   standing: {
     managerOnly: 'Only a manager can cancel or postpone.',
-    going: (n: number) => (n === 0 ? 'Cancelled. Finishing…' : `Cancelled. ${orders(n)} still to process.`),
+    going: (n: number) =>
+      n === 0 ? 'Cancelled. Finishing…' : `Cancelled. Updating ${orders(n)} automatically…`,
     waitsForCard: 'A pending card payment must be resolved first.',
-    done: 'Cancelled. All tickets have been returned.',
+    done: 'Cancelled. The tickets are no longer valid.',
     next: 'Scan a customer’s ticket, or find their name below.',
     postponed: (from: string, to: string) => `Moved from ${from} to ${to}.`,
     tooLate: 'Tickets and seats remain valid. The doors have opened, so only standard refunds are available.',

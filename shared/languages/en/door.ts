@@ -94,7 +94,7 @@ export const doorText = {
     title: 'Not yet arrived',
     name: 'Name',
     seats: 'Seats',
-    missing: 'Missing',
+    missing: 'Still to come',
     some: (n: number, all: number) => `${count(n)} of ${count(all)}`,
     none: 'Everyone who has paid has arrived.',
     more: (n: number) => `And ${counted(n, 'more order')}.`,

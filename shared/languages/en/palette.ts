@@ -8,7 +8,7 @@ export const paletteText = {
   actions: 'Actions',
   seats: 'Seats',
   notFree: (seats: string) => `Unavailable: ${seats}`,
-  hold: (seats: string) => `Hold ${seats}`,
+  hold: (seats: string) => `Add ${seats} to the basket`,
   houseSeats: (seats: string) => `On hold: ${seats}`,
   forHouse: 'hold as house seats',
   screens: 'Screens',

@@ -286,7 +286,7 @@ describe('a receipt', () => {
     expect(refundPaper(exchanged, venue)).toMatchObject({
       items: [
         { name: 'The first choice', detail: expect.stringMatching(/^Exchanged on/), each: '€85.70' },
-        { name: 'The second choice', detail: expect.stringMatching(/^Replaced by/), each: '€52.50' },
+        { name: 'The second choice', detail: expect.stringMatching(/^New ticket/), each: '€52.50' },
       ],
       total: { amount: '€33.20' },
     })

@@ -139,7 +139,7 @@ export const drawerText = {
     quantity: 'Quantity',
     value: 'Value',
     vouchers: 'Number of paper vouchers, if any',
-    wholeDay: (machine: string) => `${machine}: total for the whole day`,
+    wholeDay: (machine: string) => `${machine}: total for the whole day, less refunds`,
     asSum: 'Total only',
     byPieces: 'Notes and coins',
     compare: 'Compare',
@@ -153,10 +153,10 @@ export const drawerText = {
     title: 'Outstanding',
     payment: (order: string, sum: string) => `Card payment pending: ${order}, ${sum}`,
     doubt:
-      'A card payment is still pending. If you compare now, it will not be included in this Z report. Compare anyway?',
+      'Not all card payments have been resolved. If you compare now, pending payments will not be included in this Z report. Compare anyway?',
     refund: 'A card refund is still pending. Respond to the reminder at the top before you compare.',
     refundDoubt:
-      'A card refund has not been confirmed. If you compare now, it will not be included in this Z report. Compare anyway?',
+      'Not all card refunds have been confirmed. If you compare now, unconfirmed refunds will not be included in this Z report. Compare anyway?',
     answers: { yes: 'Yes, compare', no: 'Not yet' },
     notPaused: 'Until then, entering the count does not pause the shift.',
     dueToCard: (order: string, sum: string) => `Card refund due: ${order}, ${sum}`,

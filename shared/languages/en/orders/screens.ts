@@ -194,8 +194,8 @@ export const ordersText = {
     'card-replaced': 'Card not charged, another card tried',
     'payment-not-charged': 'Card not charged, sale not completed',
     'payment-refund-due': 'Card charged but sale not completed: refund due',
-    'reservation-cancelled': 'Released because the event was cancelled',
-    'reservation-lessened': 'An event in this order was cancelled',
+    'reservation-cancelled': 'Released because the performance was cancelled',
+    'reservation-lessened': 'A performance in this order was cancelled',
     'invoice-cancelled': 'Invoice cancelled',
     void: 'Voided',
     refund: 'Refunded',
@@ -254,8 +254,8 @@ export const ordersText = {
     approved: (name: string) => `approved by ${name}`,
     reason: (reason: string) => `“${reason}”`,
     hadNoPlace: 'No seat was available for the manual ticket',
-    eventPostponed: 'The event was rescheduled',
-    eventCancelled: 'The event was cancelled',
+    eventPostponed: 'The performance was postponed',
+    eventCancelled: 'The performance was cancelled',
   },
 
   // Actions

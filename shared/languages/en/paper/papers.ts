@@ -56,7 +56,7 @@ export const paperText = {
   returned: 'returned',
   onOtherReceipt: 'On another receipt',
   stillDue: (method: string) => `Refund still due, ${method.toLowerCase()}`,
-  receivedInstead: 'Replaced by',
+  receivedInstead: 'New ticket',
   givenInExchange: (when: string) => `Exchanged on ${when}`,
   leftAsDonation: 'Donated',
   donatedReceipt: 'Refund, donated',

@@ -2,7 +2,7 @@ import { saleKeptFor } from '../../../backups/kept-place'
 import type { BasketEnd, PlacesLeft, TakenPlace } from '../../../contract/refusals'
 import type { sellingRefusals } from '../../../selling/refusals'
 import type { RefusalTexts } from '../../sentence'
-import { count, formatMoney, isOne } from '../format'
+import { count, counted, formatMoney, isOne } from '../format'
 
 const reasonNotOnSale = {
   cancelled: 'has been cancelled',
@@ -26,13 +26,13 @@ const howToGoOn: Record<BasketEnd, string> = {
   'handed-over': 'It can be sold there.',
   'taken-over': 'Check with that till, or start another sale.',
   moved: 'Continue with the basket that replaced it.',
-  freed: 'Hold the seats again if they are still available.',
+  freed: 'Add the seats again if they are still available.',
 }
 
 export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
   SEAT_TAKEN: ({ taken }) => ({
     what: takenText(taken),
-    next: 'No seats were held. Choose other seats.',
+    next: 'No seats were added. Choose other seats.',
   }),
   SOLD_OUT: ({ areaName, left, where = [], wheelchairPlaces, inBaskets }) => ({
     what: `${areaName} ${remainderText(left, wheelchairPlaces)}.${where.length > 1 ? ` ${leftText(where)}` : ''}`,
@@ -68,10 +68,10 @@ export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
         : 'The basket has expired and the seats are back on sale.',
     next:
       gone.length === 0
-        ? 'They are all still available, so you can hold them again.'
+        ? 'They are all still available, so you can add them again.'
         : stillFree.length === 0
           ? `${takenText(gone)} Choose other seats.`
-          : `${count(stillFree.length)} of them can be held again. ${takenText(gone)}`,
+          : `${count(stillFree.length)} of them can be added again. ${takenText(gone)}`,
   }),
   BASKET_CHANGED: () => ({
     what: 'This basket was changed in another window at the same time.',
@@ -94,7 +94,7 @@ export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
     next: 'Choose fewer, or do the rest separately.',
   }),
   TOO_FEW_HELD: ({ needed, held }) => ({
-    what: `No one was added. The list needs ${count(needed)}, but this hold only has ${count(held)}.`,
+    what: `No one was added. The list needs ${counted(needed, 'seat')}, but this hold only has ${count(held)}.`,
     next: 'Hold more seats under House seats, or shorten the list.',
   }),
   ONE_CURRENCY: () => ({

@@ -99,7 +99,7 @@ export const exchangeText = {
   wentBack: (sum: string) => `${sum} was refunded`,
   goesBackOn: (sum: string, method: PaymentMethod) => `${sum} is refunded ${way[method]}`,
   takenBy: 'Payment taken by',
-  asPaid: 'as paid',
+  asPaid: 'original method',
   reservation: {
     of: (number: string) => `Changing reservation ${number}`,
     chooseMore: 'choose the extra tickets',

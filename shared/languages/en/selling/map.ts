@@ -13,7 +13,7 @@ export const mapText = {
       ? seats(0)
       : [seats(free), notFree > 0 && `${count(notFree)} unavailable`].filter(Boolean).join(' · '),
   /** Shown after the user has requested several seats at once. */
-  held: (n: number) => (n === 0 ? 'No seats were held.' : `${seats(n)} held.`),
+  held: (n: number) => (n === 0 ? 'No seats were added.' : `${seats(n)} added.`),
   notFree: (places: string) => `Unavailable: ${places}.`,
   /** Shown when the user selects a blocked seat. */
   blocked: {

@@ -67,7 +67,7 @@ export const tenderText = {
     again: 'Retry card',
     letGo: 'Release seats',
     stayReserved: 'Keep reserved',
-    goesBack: (sum: string) => `return ${sum}`,
+    goesBack: (sum: string) => `card refund ${sum}`,
     wasIt: (amount: string) => `Did the card terminal charge ${amount}?`,
     wasItWhy: (number: string, since: string) =>
       `Order ${number}, since ${since}. Check the card terminal or its receipt. The tickets are held until you answer.`,

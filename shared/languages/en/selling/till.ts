@@ -11,7 +11,7 @@ export const tillText = {
     next: 'Press Ctrl+↑ at any till to recall it.',
   }),
   seasonAgain: 'Press Ctrl+S to choose the season tickets again.',
-  holdAgain: (n: number) => (isOne(n) ? 'Hold it again' : `Hold ${count(n)} again`),
+  holdAgain: (n: number) => (isOne(n) ? 'Add it again' : `Add ${count(n)} again`),
   nothingSoldYet: 'Not sold yet.',
   sellFor: (totalMinor: number, currency: string) => `Sell for ${formatMoney(totalMinor, currency)}`,
   take: (seat: string) => `Take ${seat}`,
@@ -68,7 +68,7 @@ export const tillText = {
   endedEarly: 'This basket was emptied by a colleague or when a backup was restored.',
   holdEnded: {
     what: 'The basket has expired and the seats are back on sale.',
-    next: 'Hold them again, or choose others.',
+    next: 'Add them again, or choose others.',
   },
   extrasAgain: 'Add only the extras again',
   takeAgain: (n: number) => (isOne(n) ? 'Add it again' : `Add ${count(n)} again`),
@@ -85,7 +85,7 @@ export const tillText = {
     },
     letGo: (number: string, inHand?: string) => ({
       what: `${number} was released. Nothing was charged, and the seats are back on sale.`,
-      next: `${handBack(inHand)}Hold them again, or serve the next customer.`,
+      next: `${handBack(inHand)}Add them again, or serve the next customer.`,
     }),
     stillReserved: (number: string, inHand?: string) => ({
       what: `${number} is still reserved and unpaid. Nothing was charged.`,

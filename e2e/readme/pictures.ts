@@ -21,6 +21,7 @@ async function takeAll(page: Page): Promise<void> {
   await button('Sell tickets').click()
   const counter = new CounterPage(page)
   await counter.openEvent('The Salt Road')
+  const seatsLeft = await counter.placesLeft()
   for (const key of ['F1', 'F1', 'F2']) await page.locator(`button[aria-keyshortcuts="${key}"]`).click()
   await expect.poll(() => counter.seatsHeld(), patiently).toHaveLength(3)
   await take('counter')
@@ -28,6 +29,9 @@ async function takeAll(page: Page): Promise<void> {
   await page.keyboard.type('100')
   await page.keyboard.press('Enter')
   await counter.orderNumber()
+  // The seats are briefly still drawn as they were before the sale.
+  await page.waitForTimeout(1_000)
+  await expect.poll(() => counter.placesLeft(), patiently).toBe(seatsLeft - 3)
   await take('sale')
 
   await counter.openEvent('Schubert After Dark')
@@ -36,7 +40,8 @@ async function takeAll(page: Page): Promise<void> {
   await take('seats')
 
   await button('See revenue').click()
-  await page.getByRole('main').locator('canvas, svg[width]:not(.lucide)').first().waitFor()
+  await page.getByRole('link', { name: 'Overview' }).waitFor()
+  await page.getByRole('main').locator('[_echarts_instance_]').first().waitFor()
   // The charts' animations do not use CSS.
   await page.waitForTimeout(3_000)
   await take('revenue')

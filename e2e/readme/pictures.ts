@@ -21,7 +21,8 @@ async function takeAll(page: Page): Promise<void> {
   await button('Sell tickets').click()
   const counter = new CounterPage(page)
   await counter.openEvent('The Salt Road')
-  const seatsLeft = await counter.placesLeft()
+  const sold = page.getByText(/^\d+ of \d+ sold$/)
+  const soldBefore = await sold.innerText()
   for (const key of ['F1', 'F1', 'F2']) await page.locator(`button[aria-keyshortcuts="${key}"]`).click()
   await expect.poll(() => counter.seatsHeld(), patiently).toHaveLength(3)
   await take('counter')
@@ -29,9 +30,7 @@ async function takeAll(page: Page): Promise<void> {
   await page.keyboard.type('100')
   await page.keyboard.press('Enter')
   await counter.orderNumber()
-  // The seats are briefly still drawn as they were before the sale.
-  await page.waitForTimeout(1_000)
-  await expect.poll(() => counter.placesLeft(), patiently).toBe(seatsLeft - 3)
+  await expect(sold).not.toHaveText(soldBefore, { timeout: 30_000 })
   await take('sale')
 
   await counter.openEvent('Schubert After Dark')

@@ -69,7 +69,10 @@ function traceTo(reachedBy: readonly { says: string; from: number }[], last: num
   return trace
 }
 
-/** Takes random steps until no step is possible or a property is violated. */
+/** Some models have cycles, so a walk may never run out of steps. */
+const maxWalkSteps = 1_000
+
+/** Takes random steps until no step is possible, a property is violated or the limit is reached. */
 export function walk<State>(
   world: StateSpace<State>,
   random: () => number,
@@ -79,7 +82,7 @@ export function walk<State>(
   for (;;) {
     const steps = world.stepsFrom(state)
     const step = steps[Math.floor(random() * steps.length)]
-    if (!step) return { steps: trace.length, violation: undefined }
+    if (!step || trace.length === maxWalkSteps) return { steps: trace.length, violation: undefined }
     trace.push(step.says)
     const wrong = world.whatIsWrong(step.after, state)
     if (wrong) return { steps: trace.length, violation: { wrong, trace } }

@@ -24,7 +24,7 @@ export const otherDateMutants: Record<string, Mutant> = {
     hunting,
     edit: {
       file: 'services/selling/changes/called-off-money.ts',
-      right: 'rebooked.findLast(own => own.lostIn === lostIn)?.orderId !== insteadOf',
+      right: 'rebooked.findLast(rebooking => rebooking.lostIn === lostIn)?.orderId !== insteadOf',
       wrong: 'false',
     },
   },

@@ -157,7 +157,7 @@ test(
     await page.getByRole('link', { name: 'Customers' }).click()
     await page.getByLabel('Name, email or phone').fill('Ragnhild Tveit')
     await page.keyboard.press('Alt+n')
-    await page.getByLabel('Telephone').fill('030 5550177')
+    await page.getByLabel('Phone').fill('030 5550177')
     await page.keyboard.press('Enter')
     await notes.fill('Likes the aisle')
     await page.getByRole('link', { name: 'Counter' }).click()
@@ -172,11 +172,11 @@ test(
     await page.evaluate('location.hash = "/customers"')
     await page.getByLabel('Name, email or phone').fill('')
     await page.keyboard.press('Alt+n')
-    await page.getByLabel('Telephone', { exact: true }).pressSequentially('030', { delay: 120 })
+    await page.getByLabel('Phone', { exact: true }).pressSequentially('030', { delay: 120 })
     await closeWindow(page)
     await dialogs.answer(/^You have unsaved changes\./, 'Cancel')
     // There is no prompt if nothing has changed.
-    await page.getByLabel('Telephone', { exact: true }).fill('')
+    await page.getByLabel('Phone', { exact: true }).fill('')
     await Promise.all([page.waitForEvent('close'), closeWindow(page)])
   },
 )

@@ -195,7 +195,7 @@ it('notifies a merged customer once, an erased one never, and one without an add
   pass(6.5 * dayMs)
   await look(notifierOf(tills.north))
   expect(await told()).toEqual({ inbox: ['ada soon'], mails: [] })
-  expect(await textsOf('ada')).toEqual([expect.stringMatching(/^A Recital is coming up: /)])
+  expect(await textsOf('ada')).toEqual([expect.stringMatching(/^A Recital is coming up on /)])
 })
 
 describe('after a merge', () => {

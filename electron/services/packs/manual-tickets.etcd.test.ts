@@ -50,7 +50,7 @@ it('counts one admission per manual ticket, and a door that admits sales does no
   }
   await expect.poll(tally, { timeout: 20_000 }).toEqual({ sold: 4, came: 3, inside: 3 })
   await expect
-    .poll(async () => (await page.door.find({ text: 'blank' })).parties)
+    .poll(async () => (await page.door.find({ text: 'manual ticket' })).parties)
     .toMatchObject([
       { needsNoScan: true, tickets: [{ placeLabel: '' }] },
       { needsNoScan: true, tickets: { length: 1 } },
@@ -104,7 +104,7 @@ it('gives a postponed performance’s manual tickets a choice, seated or not, en
   manualTickets.push(await enterManualTicket(page, 103, 'A 2'), await enterManualTicket(page, 104, 'A 2'))
   await page.door.open({ admitsSales: false })
   await expect
-    .poll(async () => (await page.door.find({ text: 'blank 102' })).calledOff, { timeout: 20_000 })
+    .poll(async () => (await page.door.find({ text: 'manual ticket 102' })).calledOff, { timeout: 20_000 })
     .toMatchObject([{ result: 'postponed' }])
   expect((await concerned()).parties).toMatchObject(
     ['has-tickets', 'no-place', 'has-tickets', 'no-place'].map(state => ({ state, knowsDate: false })),
@@ -256,7 +256,8 @@ it('counts one admission for a manual ticket that left, re-entered and was then 
   await page.entries.setReentry({ eventId, isAllowed: true })
   await told(page.door.state(), ({ scansOut }) => scansOut)
   const { orderId } = await enterManualTicket(page, 101, 'A 1')
-  const found = async () => (await page.door.find({ text: 'blank' })).parties.map(party => party.orderId)
+  const found = async () =>
+    (await page.door.find({ text: 'manual ticket' })).parties.map(party => party.orderId)
   await expect.poll(found).toEqual([orderId])
   for (const way of ['out', 'in'] as const)
     await page.door.admit({ orderId, eventId, ticketIds: ['hall.0'], scanId: newId(), way })

@@ -46,7 +46,7 @@ it('opens the drawer for a tray and a movement, prints the slip and Z report aut
   await printer.printed(4)
 
   const [slip, x, z, copy] = textsOf(printer)
-  expect(slip).toMatch(/Cash movement.*Cas Ortega.*DROP TO THE SAFE.*€20\.00.*Full/s)
+  expect(slip).toMatch(/Cash movement.*Cas Ortega.*SAFE DROP.*€20\.00.*Full/s)
   expect(x).toMatch(/X report.*shown after the count/s)
   expect(z).toMatch(/Z report.*No\. 1.*Expected +€80\.00.*0\.0\.0-test/s)
   expect([slip, x, z, copy].map(text => text?.includes('COPY'))).toEqual([false, false, false, true])

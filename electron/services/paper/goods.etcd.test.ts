@@ -45,7 +45,7 @@ it('prints a sold gift card with its code, and a receipt that shows tax by rate 
   expect(card).toMatch(/Gift card.*€50\.00/s)
   expect(printer.sheets[0]).toMatchObject({ code: gift.code, fits: true })
   expect(receipt).toMatch(
-    /2 × Programme +€10\.70.*VAT 7 % +€0\.70\nNet +€10\.00.*VAT 19 % +€1\.90\nNet +€10\.00/s,
+    /2 × Programme +€10\.70.*VAT 7% +€0\.70\nNet +€10\.00.*VAT 19% +€1\.90\nNet +€10\.00/s,
   )
   expect(receipt).toMatch(/Gift card +€50\.00\n···· AB3D/)
   expect(receipt).not.toContain('K7M4')

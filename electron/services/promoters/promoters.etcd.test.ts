@@ -218,7 +218,7 @@ it('queues the morning report once, whichever tills check, and includes the prev
     const day = dayText(dayNumber(dayAt(replica.state, soldAtMs)) + 1)
     const reader = { username: olga.username, language: 'en' as const, timeZone: 'UTC' }
     const letter = await tills[0]?.writer.write({ day }, reader)
-    expect(letter?.subject).toMatch(/^Northlight: sales of /)
+    expect(letter?.subject).toMatch(/^Northlight: sales for /)
     expect(letter?.body).toHaveLength(4)
     expect(letter?.body[1]).toMatchObject({
       rows: [

@@ -341,7 +341,7 @@ it('excludes a donation from the tax on the receipt, and on the receipt for a do
   const { orderId } = order
   const textOf = async (what: 'receipt' | 'refund') =>
     (await printedPages(Buffer.from((await staff.paper.pdf({ orderId, what })).base64, 'base64')))[0]?.text
-  expect(await textOf('receipt')).toMatch(/€24.00.*Donation,withouttax.*€4.00/s)
+  expect(await textOf('receipt')).toMatch(/€24.00.*Donation\(notax\).*€4.00/s)
   await staff.orders.refund({
     orderId,
     operationId: newId(),

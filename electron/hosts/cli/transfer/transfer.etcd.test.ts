@@ -211,7 +211,9 @@ it('asks which date 7/4/2024 means, shows it in the preview, and imports it as a
     ])
     return [status, ...out, ...err].join('\n')
   }
-  expect(await run('--trial')).toMatch(/^1.*7 April or 4 July\?.*not read: dress.*is 7 April 2024, 19:30/s)
+  expect(await run('--trial')).toMatch(
+    /^1.*7 April or 4 July\?.*were ignored: dress.*is 7 April 2024, 19:30/s,
+  )
   expect(await run('--trial', '--dates', 'month-first')).toMatch(
     /^0.*is 4 July 2024, 19:30; red: 0 of 9 sold/s,
   )

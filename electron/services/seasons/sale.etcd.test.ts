@@ -349,9 +349,9 @@ it('excludes a donation from the tax on the receipt, and on the receipt for a do
     amountMinor: 30_00,
     to: { method: 'donation' },
   })
-  expect((await textOf('refund'))?.match(/Includes|Leftasadonation/g)).toEqual([
+  expect((await textOf('refund'))?.match(/Includes|Donated/g)).toEqual([
     'Includes',
-    'Leftasadonation',
+    'Donated',
   ])
 })
 

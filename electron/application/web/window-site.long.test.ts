@@ -45,7 +45,7 @@ it('serves only kiosk pages when started with --window, and opens no staff page 
   expect(await till.page.audience.welcome()).toMatchObject({ at: 'foyer', prints: false })
   const setUp = till.page.session.setUp({ ...admin, operationId: newId() })
   expect(await refusalOf(setUp)).toMatchObject({ code: 'FORBIDDEN' })
-  await expect(launchWith()).rejects.toThrow('with --window: end it')
+  await expect(launchWith()).rejects.toThrow('with --window. Stop it')
 })
 
 it('serves the kiosk on the network only if an admin allows it, without peripherals and with few pages per device', async () => {

@@ -349,10 +349,7 @@ it('excludes a donation from the tax on the receipt, and on the receipt for a do
     amountMinor: 30_00,
     to: { method: 'donation' },
   })
-  expect((await textOf('refund'))?.match(/Includes|Donated/g)).toEqual([
-    'Includes',
-    'Donated',
-  ])
+  expect((await textOf('refund'))?.match(/Includes|Donated/g)).toEqual(['Includes', 'Donated'])
 })
 
 it('prints a separate ticket alongside the card for a reservation’s second seat on one date', async () => {

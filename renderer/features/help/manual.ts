@@ -6,7 +6,7 @@ const texts = import.meta.glob<string>('../../../docs/{README,{counter,office,op
   query: '?raw',
   import: 'default',
 })
-const pictures = import.meta.glob<string>('../../../docs/pictures/*.png', {
+const pictures = import.meta.glob<string>('../../../docs/pictures/*.webp', {
   eager: true,
   query: '?url',
   import: 'default',

@@ -158,7 +158,7 @@ export const states: Record<string, GalleryState> = {
   'reports/overview': {
     path: '/reports/overview?period=28-days',
     change: withDaysBefore,
-    shows: ({ reportsText }) => reportsText.running.title,
+    shows: ({ overviewText }) => overviewText.running.title,
   },
   ...Object.fromEntries(reportStates),
   'reports/statement': {

@@ -1,7 +1,7 @@
 import { CalendarSearch } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Button } from '../../ui/button'
-import { reportsText } from '../../ui/text/later'
+import { reportPeriodText, reportsText } from '../../ui/text/later'
 import { addressOf, type ReportSelection } from './rules/asked'
 import type { NamedPeriod, ReportPeriod } from './rules/days'
 
@@ -35,7 +35,7 @@ export function NothingToShow(props: {
       )}
       {wider && (
         <Button className="mt-2" onClick={() => navigate(addressOf(path, { ...asked, period: wider }))}>
-          {text.wider(reportsText.filter.periods[wider])}
+          {text.wider(reportPeriodText.periods[wider])}
         </Button>
       )}
     </div>

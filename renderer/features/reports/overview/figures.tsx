@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import type { ReportPage } from '#shared/reports/contract'
 import { classes } from '../../../ui/classes'
 import { count, decimal } from '../../../ui/text'
-import { meaningOf, reportsText } from '../../../ui/text/later'
+import { meaningOf, overviewText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
 import { changeOf, type SalesTotals, soldFrom } from '../rules/compare'
 import type { DayAndHour } from '../rules/days'
@@ -23,7 +23,7 @@ export interface FiguresProps {
   told: ValueFormatContext
 }
 
-const text = reportsText.figures
+const text = overviewText.figures
 /** If any amount is longer than this, all figures use a smaller font so that the cents fit. */
 const mostLetters = 10
 

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { Link } from 'wouter'
 import type { ReportPage } from '#shared/reports/contract'
 import { Card } from '../../../ui/card'
-import { reportsText } from '../../../ui/text/later'
+import { overviewText, reportsText } from '../../../ui/text/later'
 import { Chart } from '../charts/chart'
 import { chartOf } from '../charts/chart-data'
 import { type ChartLegendProps, Legend } from '../charts/legend'
@@ -14,7 +14,7 @@ import { rowsOf } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 import type { OverviewFigures } from './use-overview'
 
-const text = reportsText.cards
+const text = overviewText.cards
 /** In pixels. */
 const chartHeight = 152
 

@@ -1,6 +1,6 @@
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { booksText, reportsText } from '../../../ui/text/later'
+import { booksText, overviewText } from '../../../ui/text/later'
 import { Answer } from '../answer'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
@@ -56,7 +56,7 @@ export function Overview() {
       <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
         {before && (
           <p className="ml-auto text-ink-faint text-meta">
-            {reportsText.figures.against(daysText(before.days))}
+            {overviewText.figures.against(daysText(before.days))}
           </p>
         )}
       </FilterBar>

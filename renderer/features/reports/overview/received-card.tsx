@@ -3,7 +3,7 @@ import { methodsElsewhere } from '#shared/orders/elsewhere'
 import type { ReportPage } from '#shared/reports/contract'
 import { valueInWords } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
-import { booksText, reportsText } from '../../../ui/text/later'
+import { booksText, overviewText } from '../../../ui/text/later'
 import { pathOf } from '../pages'
 import { addressOf, type ReportSelection } from '../rules/asked'
 import { columnOf, sumOf } from '../rules/table'
@@ -11,7 +11,7 @@ import { moneyText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 import { figuresOf } from './figures'
 
-const text = reportsText.received
+const text = overviewText.received
 const [net, spent] = [columnOf('received', 'net'), columnOf('received', 'spent')]
 
 /** The money received in the drawers and the bank, by payment method. Gift card redemptions are shown below. */

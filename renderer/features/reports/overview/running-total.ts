@@ -1,4 +1,4 @@
-import { reportsText } from '../../../ui/text/later'
+import { overviewText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
 import { addressOf, type ReportSelection } from '../rules/asked'
@@ -40,12 +40,12 @@ export function runningTotal(source: RunningTotalSource): Points {
       ...(step.keysBefore.length > 0 && { before: sumBefore }),
       ...(step.target !== undefined && { target: step.target }),
       ...(added !== undefined && {
-        note: reportsText.running.added(exact(added)),
+        note: overviewText.running.added(exact(added)),
         href: addressOf(pathOf('orders'), { ...asked, ...step.narrowed }),
       }),
     }
   })
-  const figure = reportsText.running.title
+  const figure = overviewText.running.title
   const text = (minor: number) => wholeMoneyText(minor, told.currency)
   return { as: 'line', figure, points, exact, text, description: `${figure}: ${exact(sum)}` }
 }

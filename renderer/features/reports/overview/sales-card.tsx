@@ -1,6 +1,6 @@
 import { Card } from '../../../ui/card'
 import { format } from '../../../ui/text'
-import { reportsText } from '../../../ui/text/later'
+import { overviewText, reportsText } from '../../../ui/text/later'
 import { Chart } from '../charts/chart'
 import { Legend } from '../charts/legend'
 import { shareText, wholeMoneyText } from '../rules/value-text'
@@ -8,7 +8,7 @@ import { figuresOf } from './figures'
 import { TargetsButton } from './targets-form'
 import type { OverviewFigures } from './use-overview'
 
-const text = reportsText.target
+const text = overviewText.target
 
 /** The main chart, and the venue's progress towards its target. */
 export function SalesCard({

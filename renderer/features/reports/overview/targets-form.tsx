@@ -9,11 +9,11 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { floatingLook } from '../../../ui/floating-look'
 import { MoneyField } from '../../../ui/money-field'
 import { format } from '../../../ui/text'
-import { reportsText } from '../../../ui/text/later'
+import { overviewText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 import { typedSum } from '../rules/typed-sum'
 
-const text = reportsText.target
+const text = overviewText.target
 
 interface TargetsProps {
   targets: Targets

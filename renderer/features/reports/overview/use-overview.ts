@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { ReportName } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
-import { reportsText } from '../../../ui/text/later'
+import { overviewText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { filterOf, type ReportSelection } from '../rules/asked'
 import { comparisonOf } from '../rules/compare'
@@ -62,7 +62,7 @@ export function useOverview(asked: ReportSelection) {
       missingOn,
     }
   }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeVenue, filter.until])
-  const target = running?.targetMinor === undefined ? undefined : reportsText.target.name
+  const target = running?.targetMinor === undefined ? undefined : overviewText.target.name
   const legend = before && { now: nameOfPeriod(period), before: nameOfComparison(before), target }
   return {
     reading,

@@ -1,4 +1,4 @@
-import { reportsText } from '../../../ui/text/later'
+import { reportPeriodText } from '../../../ui/text/later'
 import { readTyped } from '../../../ui/typed-moment'
 import { firstDay, monthOf, plusDays } from './days'
 
@@ -20,7 +20,7 @@ const yearIn = (typed: string) => /^\s*(20\d\d)\s*$/.exec(typed)?.[1]
  * @returns a day after `today` only if there is no other interpretation, or undefined if the text is not a date
  */
 export function readPastDay(typed: string, today: string): string | undefined {
-  if (typed.trim().toLowerCase() === reportsText.filter.periods.yesterday.toLowerCase())
+  if (typed.trim().toLowerCase() === reportPeriodText.periods.yesterday.toLowerCase())
     return plusDays(today, -1)
   if (yearIn(typed)) return `${yearIn(typed)}-01-01`
   // Reject month-first dates. A user who types `11/30` here will also mean November when typing `11/1` in the other

@@ -1,13 +1,13 @@
 import { dayAndYear } from '../../../ui/dates'
-import { reportsText } from '../../../ui/text/later'
+import { overviewText, reportPeriodText } from '../../../ui/text/later'
 import type { ComparisonPeriod } from './compare'
 import { type Days, daysOf, lengthOf, type ReportPeriod, wholeMonthsIn } from './days'
 import { dayText, monthsText } from './value-text'
 
 /** `Today`, `October 2026`, `Custom dates` */
 export function nameOfPeriod(period: ReportPeriod): string {
-  if (typeof period !== 'object') return reportsText.filter.periods[period]
-  return wholeMonthsIn(period) ? monthsText(period) : reportsText.filter.ownDays
+  if (typeof period !== 'object') return reportPeriodText.periods[period]
+  return wholeMonthsIn(period) ? monthsText(period) : reportPeriodText.ownDays
 }
 
 const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
@@ -27,5 +27,5 @@ export function daysText({ from, until }: Days): string {
 /** `Fri 13 Nov`, or `All Fri 13 Nov` if the current day is still in progress, or a range of days. */
 export function nameOfComparison({ days, upTo }: ComparisonPeriod): string {
   if (lengthOf(days) > 1) return daysText(days)
-  return upTo ? reportsText.cards.allOf(daysText(days)) : daysText(days)
+  return upTo ? overviewText.cards.allOf(daysText(days)) : daysText(days)
 }

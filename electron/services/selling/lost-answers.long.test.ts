@@ -196,6 +196,27 @@ describe('a sale retried by a different route', () => {
     }
   })
 
+  it('is recognised as the same sale after another till has changed its seat', async () => {
+    const other = newSale()
+    await south.selling.hold(south.seller, { ...other, wanted: seats(5) })
+    await south.selling.commit(south.seller, { ...other, payments: cash(hall.adultMinor) })
+    const sale = await heldSale(0)
+    const place = (slot: number) => ({ eventId, areaId: hall.areaId, slot })
+    proxy.stall('answers')
+    const answer = north.selling.commit(north.seller, sale)
+    await expect.poll(async () => (await orders()).length).toBe(2)
+    await south.selling.swap(south.seller, {
+      orderId: other.orderId,
+      operationId: newId(),
+      place: place(5),
+      with: { orderId: sale.orderId, place: place(0) },
+    })
+    await expect(answer).rejects.toMatchObject({ kind: 'outcome-unknown' })
+    await proxy.resume()
+    const again = await north.selling.commit(north.seller, sale)
+    expect(again.order.lines.map(line => line.slot)).toEqual([5])
+  })
+
   it('is recognised as the same sale when its screen has not yet seen that it succeeded', async () => {
     const sale = await heldSale(0)
     proxy.stall('answers')

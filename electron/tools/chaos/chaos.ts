@@ -10,7 +10,7 @@ import type { ChaosEnvironment } from './faults/fault'
 import type { ChaosAttempt } from './history'
 import { observe } from './observer'
 import type { ChaosOptions } from './options'
-import { previousRelease, unpackRelease } from './other-release'
+import { allowingKnownBugs, previousRelease, unpackRelease } from './other-release'
 import { copyViolations } from './reporting-copy'
 import { runRestores } from './restore'
 import { type ChaosResult, countMet, resultOf } from './result'
@@ -172,15 +172,10 @@ async function startTerminals(
     const { operations } = options
     const clockAheadMs = n === options.terminals ? wrongByMs : 0
     const settings = { ...way, seed, thinkMs, holdTtlMs, clockAheadMs, mutant, operations }
-    terminals.push(
-      stack.use(
-        await createTerminal(id, {
-          ...settings,
-          windows: perTerminal,
-          tillScript: n % 2 === 0 ? other?.tillScript : undefined,
-        }),
-      ),
-    )
+    const tillScript = n % 2 === 0 ? other?.tillScript : undefined
+    const terminal = stack.use(await createTerminal(id, { ...settings, windows: perTerminal, tillScript }))
+    const attempts = async () => (await terminal.attempts()).map(allowingKnownBugs)
+    terminals.push(tillScript ? { ...terminal, attempts } : terminal)
   }
   await Promise.all(terminals.map(terminal => terminal.start()))
   return terminals

@@ -5,11 +5,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { formatVersions } from '../../data/keyspace'
 import { bundled } from '../bench/bundled'
+import type { ChaosAttempt } from './history'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
 /** The previous release listed in docs/reference/formats.md, and the highest format version it supports. */
 export const previousRelease = { commit: '66e3a99d', level: formatVersions.changes }
+
+/**
+ * Allows for a known bug of the previous release. If a sale's response is lost and its seats are moved or swapped before
+ * the retry, that release refuses its own sale with `ORDER_EXISTS`. The order must still be made at most once.
+ */
+export const allowingKnownBugs = (attempt: ChaosAttempt): ChaosAttempt =>
+  attempt.code === 'ORDER_EXISTS' ? { ...attempt, outcome: 'unknown' } : attempt
 
 /** Whether `commit` is the previous release or a later commit. False in a clone without its history. */
 export const canRunBeside = (commit: string): boolean =>

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
+import { listedOrder, placeId } from '#shared/door/listed-order'
 import { requirePricesMet } from '#shared/events/price-terms'
 import type { Order, Place } from '#shared/orders/order'
 import { goodsMinor, isSamePlace } from '#shared/orders/order-rules'
@@ -196,14 +197,20 @@ const paying = (payments: readonly CollectionTender[]): Making => ({
   payments,
 })
 
-/** Whether an order was created with exactly these tickets, regardless of later exchanges or cancellations. */
+/** Whether an order was created with these tickets, regardless of later exchanges, cancellations, swaps or moves. */
 function isOf(order: Order, lines: readonly Place[]): boolean {
-  const made = [
+  const listed = [
     ...order.lines,
     ...(order.exchanges ?? []).flatMap(({ from }) => from),
     ...(order.cancelled ?? []).flatMap(cancelled => cancelled.lines),
   ]
-  return lines.every(line => made.some(other => isSamePlace(other, line)))
+  const unlisted = lines.filter(line => !listed.some(other => isSamePlace(other, line)))
+  if (unlisted.length === 0) return true
+  // After a swap or a move, only a ticket's id still names its first place.
+  const { tickets } = listedOrder(order, undefined)
+  return unlisted.every(line =>
+    tickets.some(({ eventId, ticketId }) => eventId === line.eventId && ticketId === placeId(line)),
+  )
 }
 
 /** The result shown to the cashier: the order, and the change to give. */

@@ -6,7 +6,7 @@ import translatedNames from '../../../../resources/demo/names.json' with { type:
 import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace, releaseFormatVersion, slotPart } from '../../../data/keyspace'
 import { demoCustomers, demoVenue, managersTill } from './content'
-import { buyersAt, customerEntry, drawCustomers } from './customers'
+import { buyersAt, customerEntry, drawCustomers, limitBookings } from './customers'
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
@@ -43,14 +43,15 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
       return [eventId, audienceOf(show, { calendar, nowMs, buyers }, seededRandom(seed, eventId))] as const
     }),
   )
+  const visits = () => [...audiences.values()].flatMap(audience => audience.visits)
+  limitBookings(visits(), nowMs)
   const trade = lastWeeksTrade({ audiences, calendar, nowMs, random })
-  const visits = [...audiences.values()].flatMap(audience => audience.visits)
 
   const office = new Office()
   const past = [
     pinsSet(enrolled.epochMilliseconds),
     ...shows.flatMap(houseBlocks),
-    ...visits.map(sale),
+    ...visits().map(sale),
     ...trade,
     ...weekOfShifts(calendar, shows, nowMs),
   ].sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
@@ -90,7 +91,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
 }
 
 /** The demo's tills were set up before any of its performances was announced. */
-const enrolledDaysAgo = 372
+const enrolledDaysAgo = 407
 
 /** The hand-written customers visit more often than the generated ones. */
 const regulars = [

@@ -17,7 +17,7 @@ import weekFile from '../../../../resources/demo/week.json' with { type: 'json' 
 const clockTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/)
 const share = z.number().min(0).max(1)
 const count = z.number().int().min(1)
-const daysAgo = z.number().int().min(0).max(365)
+const daysAgo = z.number().int().min(0).max(400)
 
 /** Written in euros, stored in cents. */
 const euros = z.number().transform(major => Math.round(major * 100))

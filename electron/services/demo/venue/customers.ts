@@ -5,6 +5,7 @@ import type { BulkEntry } from '../../../cluster/etcd/bulk'
 import { keyspace } from '../../../data/keyspace'
 import { demoCustomers, demoVenue } from './content'
 import type { Random } from './random'
+import type { DemoVisit } from './trade'
 
 /** The share of customers who have provided each of these details. */
 const shareWith = {
@@ -40,6 +41,30 @@ export function buyersAt(daysAgo: number, customers: readonly Profile[]): string
     return n % 5 === 0 ? (n % 60) + 2 : n
   }
   return [...usernames, ...drawn.map((customer, n) => drawn[inPlaceOf(n)] ?? customer)]
+}
+
+/** The most upcoming performances that one customer has tickets for. */
+const mostBookingsAhead = 3
+
+/**
+ * Buyers are drawn at random, so some would book one evening twice or the whole programme. This makes those sales
+ * anonymous.
+ */
+export function limitBookings(visits: readonly DemoVisit[], nowMs: number): void {
+  const booked = new Map<string, string[]>()
+  const isAhead = (start: string) => Date.parse(start) > nowMs
+  for (const visit of visits.toSorted((a, b) => a.atMs - b.atMs)) {
+    const {
+      buyer,
+      lines: [line],
+    } = visit
+    if (!buyer || !line) continue
+    const starts = booked.get(buyer) ?? []
+    const isSameDay = starts.some(start => start.slice(0, 10) === line.eventStart.slice(0, 10))
+    const isTooMany = isAhead(line.eventStart) && starts.filter(isAhead).length >= mostBookingsAhead
+    if (isSameDay || isTooMany) visit.buyer = undefined
+    else booked.set(buyer, [...starts, line.eventStart])
+  }
 }
 
 const handleOf = (name: string) => folded(name.replaceAll("'", '')).replaceAll(' ', '.')

@@ -127,6 +127,20 @@ describe('its history', () => {
     expect(addresses.filter(address => !/^[a-z.\d]+@example\.(org|com|net)$/.test(address))).toEqual([])
   })
 
+  it('has no customer with an implausible number of tickets', () => {
+    const tickets = new Map<string, number>()
+    for (const { buyer, lines } of inventory.orders)
+      if (buyer) tickets.set(buyer, (tickets.get(buyer) ?? 0) + lines.length)
+    expect(Math.max(...tickets.values())).toBeLessThan(40)
+  })
+
+  it('has sales on each day of the same four weeks last year', () => {
+    const daysAgo = inventory.orders.map(({ startedAt }) =>
+      Math.floor((Date.parse(friday) - Date.parse(startedAt)) / 86_400_000),
+    )
+    expect(new Set(daysAgo.filter(days => days >= 364 && days < 392)).size).toBe(28)
+  })
+
   it('has guest lists with free tickets', () => {
     const guests = inventory.orders.filter(({ guestOf }) => guestOf)
     expect(guests.map(({ totalMinor }) => totalMinor)).toEqual(Array(7).fill(0))

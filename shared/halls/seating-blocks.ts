@@ -1,6 +1,7 @@
 import { type Facing, sideFaced, sidesOf } from './facing'
 import { distance, inOrder, stepsOf } from './row-order'
-import type { Seat, SeatKind, Section, Stage } from './venue'
+import { isForAnybody } from './seat-kind'
+import type { Seat, Section, Stage } from './venue'
 
 export { distance, type Point } from './row-order'
 
@@ -58,9 +59,6 @@ export function blocksOf(
   laidOut.set(section, { stage, blocks })
   return blocks
 }
-
-/** Whether a seat can be offered to anyone. Wheelchair spaces and companion seats are allocated only on request. */
-export const isForAnybody = (kind: SeatKind) => kind === 'seat' || kind === 'restricted-view'
 
 function layOut(section: Section, stage: Stage | undefined, spares: readonly Seat[]): SeatingBlock[] {
   const takenOut = new Set(spares.flatMap(spare => spare.insteadOf ?? []))

@@ -12,6 +12,8 @@ export interface ReportColumn {
   means?: keyof Catalogue['booksText']['meanings']
   /** The column identifies rows for links and other programs, and is not shown. */
   isId?: boolean
+  /** Screens show other columns instead. Commands and exports keep this one, because programs read it. */
+  isSuperseded?: boolean
   /** The column's total is meaningful, and is shown below the rows. */
   isSummed?: boolean
   /** The column is only shown if at least one row has a value in it. */

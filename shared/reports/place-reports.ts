@@ -13,6 +13,15 @@ const places = {
 
 const unpriced = { ...sum('unpriced', 'count'), isRare: true, follows: 'held' }
 
+/** The sum of `available` and `access`. */
+const left = { ...sum('left', 'count'), isSuperseded: true }
+
+/** See shared/selling/availability. */
+const availability = {
+  available: sum('available', 'count'),
+  access: { ...sum('accessSeats', 'count'), isRare: true },
+}
+
 const atDoor = {
   sold: sum('sold', 'count'),
   came: sum('came', 'count'),
@@ -40,16 +49,18 @@ export const placeReports = {
     event: text('event'),
     starts: { heading: 'performance', kind: 'instant' },
     ...places,
-    left: sum('left', 'count'),
+    left,
     full: { heading: 'houseSold', kind: 'share' },
     unpriced,
+    ...availability,
   },
   'occupancy-by-production': {
     ...ofProduction,
     ...places,
-    left: sum('left', 'count'),
+    left,
     full: { heading: 'houseSold', kind: 'share' },
     unpriced,
+    ...availability,
   },
   stock: {
     eventId: id('eventId'),
@@ -58,15 +69,17 @@ export const placeReports = {
     area: text('partOfThe'),
     ...places,
     heldFor: text('blockedFor'),
-    left: sum('left', 'count'),
+    left,
     unpriced,
+    ...availability,
   },
   'stock-by-production': {
     ...ofProduction,
     area: text('partOfThe'),
     ...places,
-    left: sum('left', 'count'),
+    left,
     unpriced,
+    ...availability,
   },
   seats: {
     areaId: id('areaId'),
@@ -76,8 +89,9 @@ export const placeReports = {
     ...soldInRange,
     reserved: sum('reserved', 'count'),
     held: sum('blocked', 'count'),
-    left: sum('left', 'count'),
+    left,
     unpriced,
+    ...availability,
   },
   /**
    * The data of `seats` for the seating plan. It is packed so that 50,000 rows need not be processed one by one on their

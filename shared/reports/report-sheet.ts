@@ -7,7 +7,7 @@ import type { ReportColumnKind } from './column'
 import {
   columnsOf,
   type ReportName,
-  shownColumnsOf,
+  sheetColumnsOf,
   type TableColumn,
   totalRow,
   valueInWords,
@@ -62,7 +62,7 @@ const longestName = 48
  * scrolling. Ids are left out, since the sheet is for people.
  */
 export function sheetOf(told: ExportableReport): Sheet<never> {
-  const { columns, rows: values } = withCancelled(shownColumnsOf(told.name), told)
+  const { columns, rows: values } = withCancelled(sheetColumnsOf(told.name), told)
   const text = told.books.exportText.tables
   const { sheet, question, about } = text.reports[told.name]
   const read = exportedDay(localAt(Date.parse(told.at), told.timeZone), told.books)

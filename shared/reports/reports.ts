@@ -39,8 +39,12 @@ export function columnsOf(name: ReportName): TableColumn[] {
   }))
 }
 
-/** The visible columns, in display order. */
-export function shownColumnsOf(name: ReportName): TableColumn[] {
+/** The columns on screen, in display order. */
+export const shownColumnsOf = (name: ReportName): TableColumn[] =>
+  sheetColumnsOf(name).filter(({ isSuperseded }) => !isSuperseded)
+
+/** The columns of a spreadsheet, in display order. */
+export function sheetColumnsOf(name: ReportName): TableColumn[] {
   const all = columnsOf(name).filter(({ isId }) => !isId)
   return all.flatMap(column =>
     column.follows ? [] : [column, ...all.filter(({ follows }) => follows === column.key)],

@@ -1,4 +1,4 @@
-import { isForAnybody } from '../halls/seating-blocks'
+import { isForAnybody } from '../halls/seat-kind'
 import type { Seat as PlanSeat } from '../halls/venue'
 import type { Place } from '../orders/order'
 import {

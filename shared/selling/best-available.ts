@@ -1,4 +1,4 @@
-import { isForAnybody } from '../halls/seating-blocks'
+import { isForAnybody } from '../halls/seat-kind'
 import {
   type AvailableBlock,
   freeBlocks,

@@ -1,5 +1,6 @@
 import type { Point } from '../halls/row-order'
-import { blocksOf, isForAnybody, type SeatingBlock } from '../halls/seating-blocks'
+import { isForAnybody } from '../halls/seat-kind'
+import { blocksOf, type SeatingBlock } from '../halls/seating-blocks'
 import type { Seat, Section, Stage } from '../halls/venue'
 import { rivalsIn } from './rivals'
 

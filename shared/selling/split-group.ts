@@ -1,4 +1,5 @@
-import { distance, isForAnybody, type Point } from '../halls/seating-blocks'
+import { isForAnybody } from '../halls/seat-kind'
+import { distance, type Point } from '../halls/seating-blocks'
 import { type AvailableBlock, middleOf, runsOf, type SeatRun, type SeatSpan, take } from './free-seats'
 import { type Neighbours, neighboursOf, patchesOf } from './patches'
 import { spreadOf } from './seat-group'

@@ -2,7 +2,7 @@ import type { EventSummary, Inventory, InventoryChange } from '#shared/events/co
 import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import { isSoldBy } from '#shared/events/sold-by'
-import { isForAnybody } from '#shared/halls/seating-blocks'
+import { isForAnybody } from '#shared/halls/seat-kind'
 import type { Seat, Section, Venue } from '#shared/halls/venue'
 import { slotState } from '#shared/selling/occupancy'
 import { notOffered } from './not-offered'

@@ -112,7 +112,7 @@ export const reportPages = planned({
     none: reportsText.none.coming,
     period: 'none',
     choosesTicket: true,
-    chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'left', of: 'capacity' },
+    chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'available', of: 'capacity' },
     leadsTo: { report: 'seats', by: { eventId: 'eventId' } },
   },
   seats: {

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { PlanSeat } from '#shared/halls/plan'
+import { sheetColumnsOf, shownColumnsOf } from '#shared/reports/reports'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { publishPlan } from '../../../tools/testing/halls'
 import { putOnSale, saleOf } from '../../../tools/testing/moving'
@@ -79,7 +80,7 @@ beforeAll(async () => {
 afterAll(() => venue[Symbol.asyncDispose]())
 
 it('counts a place once, by its last sale, and a refunded place as unsold', async () => {
-  const nothing = { unpriced: 0, earlier: 0, from90Days: 0, from30Days: 0, onTheDay: 0 }
+  const nothing = { unpriced: 0, access: 0, earlier: 0, from90Days: 0, from30Days: 0, onTheDay: 0 }
   expect(await venue.read('seats', { eventId })).toEqual([
     {
       areaId: floor.areaId,
@@ -91,6 +92,7 @@ it('counts a place once, by its last sale, and a refunded place as unsold', asyn
       reserved: 0,
       held: 0,
       left: 197,
+      available: 197,
     },
     {
       areaId: hall.areaId,
@@ -102,6 +104,7 @@ it('counts a place once, by its last sale, and a refunded place as unsold', asyn
       reserved: 1,
       held: 3,
       left: 13,
+      available: 13,
     },
   ])
 })
@@ -165,6 +168,45 @@ it('does not count seats as left if the wheelchair place that replaces them is t
   for (const name of ['seats', 'stock', 'occupancy'] as const)
     expect(await own.read(name, { eventId: 'gala' })).toMatchObject([{ capacity: 9, sold: 2, left: 4 }])
   expect(await own.read('stock', { ticket: 'Front' })).toEqual(await own.read('stock', { eventId: 'gala' }))
+})
+
+it('counts access seats beside the available seats, and keeps both in the column that programs read', async () => {
+  await using own = await openReportingVenue()
+  const { till } = own
+  const eventId = 'gala'
+  // Each row ends in a wheelchair space. Nothing sells the last row.
+  const change = ({ seatId, label }: PlanSeat): Partial<PlanSeat> => ({
+    ...(label === '3' && { kind: 'wheelchair' }),
+    ...(seatId.startsWith('s1-5-') && { zone: 'b' }),
+  })
+  const plan = await publishPlan(till.halls, gridPlan({ rows: 5, seats: 3, change }))
+  await till.events.create(
+    till.seller,
+    newPerformance(eventId, { plan, ticketTypes: [frontTicket()] }, inDays(1)),
+  )
+  await till.selling.sellAtOnce(till.seller, saleOf(eventId, [0, 2]))
+  const ranges = [{ areaId: 's1', first: 5, last: 5 }]
+  await till.selling.blocks.block(till.seller, {
+    operationId: newId(),
+    eventId,
+    kind: 'press',
+    reason: '',
+    ranges,
+  })
+  await own.caughtUp()
+  const counts = [{ available: 7, access: 2, left: 9 }]
+  for (const name of [
+    'seats',
+    'stock',
+    'stock-by-production',
+    'occupancy',
+    'occupancy-by-production',
+  ] as const) {
+    expect(await own.read(name, { eventId }), name).toMatchObject(counts)
+    expect(shownColumnsOf(name).map(({ key }) => key)).not.toContain('left')
+    expect(sheetColumnsOf(name).map(({ key }) => key)).toContain('left')
+  }
+  expect(await own.read('stock', { ticket: 'Front' })).toMatchObject(counts)
 })
 
 it('row 19: reports what is left of one ticket type across all events, even if it sells only some seats of an area', async () => {

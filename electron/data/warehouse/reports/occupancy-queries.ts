@@ -52,7 +52,7 @@ const soldPlaces = `
   sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
 
 /** `lost` counts the extra places that an area loses to wheelchair spaces. A space counts as one place but can use two seats. */
-export const lostToWheelchairs = `
+const lostToWheelchairs = `
   spots AS (SELECT event_id, area_id, slot, wheelchair_slot FROM areas JOIN replaced_seats USING (section_id)),
   taken AS (
     SELECT event_id, area_id, slot FROM tickets SEMI JOIN spots USING (event_id, area_id)
@@ -67,29 +67,43 @@ export const lostToWheelchairs = `
     UNION SELECT event_id, area_id, wheelchair_slot, -1 FROM spots_in_use),
   lost_places AS (SELECT event_id, area_id, sum(lost) AS lost FROM lost_slots GROUP BY ALL)`
 
-/** `unpriced` counts the available places that no ticket type covers, for each area of `events`. Needs `lostToWheelchairs`. */
-export const unpricedPlaces = (events: string) => `
+/**
+ * The unclaimed places of `events` that are not available. For each area, `unpriced` counts those that no ticket type
+ * covers. `access_left` lists the access seats among the rest.
+ */
+const unavailablePlaces = (events: string) => `
+  ${lostToWheelchairs},
+  used AS NOT MATERIALIZED (
+    SELECT event_id, area_id, slot, quantity FROM tickets
+    UNION ALL SELECT event_id, area_id, slot, 1 FROM reservations
+    UNION ALL SELECT event_id, area_id, slot, 1 FROM blocks
+    UNION ALL FROM lost_slots),
   stretches AS MATERIALIZED (${unpricedOf(events)}),
   unpriced_places AS (
     SELECT event_id, area_id, sum(capacity) AS unpriced
     FROM (
       SELECT event_id, area_id, capacity FROM stretches
-      UNION ALL SELECT event_id, area_id, -quantity
-      FROM (
-        SELECT event_id, area_id, slot, quantity FROM tickets
-        UNION ALL SELECT event_id, area_id, slot, 1 FROM reservations
-        UNION ALL SELECT event_id, area_id, slot, 1 FROM blocks
-        UNION ALL FROM lost_slots
-      ) AS used SEMI JOIN stretches ON ${inStretch('used')})
-    GROUP BY ALL)`
+      UNION ALL SELECT event_id, area_id, -quantity FROM used SEMI JOIN stretches ON ${inStretch('used')})
+    GROUP BY ALL),
+  access_seats AS MATERIALIZED (
+    SELECT event_id, area_id, unnest(range(first_slot, last_slot + 1)) AS slot
+    FROM areas SEMI JOIN ${events} USING (event_id) JOIN zones USING (section_key)
+      ANTI JOIN stretches USING (event_id, area_id, zone)
+    WHERE is_access),
+  access_left AS (
+    FROM access_seats ANTI JOIN (
+      SELECT event_id, area_id, slot FROM used SEMI JOIN access_seats USING (event_id, area_id, slot)
+      GROUP BY ALL HAVING sum(quantity) > 0) USING (event_id, area_id, slot))`
 
 /** The selected events that are upcoming and not cancelled. */
-export const ahead = `ahead AS (FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled')`
+const ahead = `ahead AS (FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled')`
 
-/** The columns `left` and `unpriced`. */
-const leftInArea = `
-  capacity - coalesce(in_area.sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0) - coalesce(unpriced, 0),
-  coalesce(unpriced, 0)`
+/** The column `left`, which includes access seats. */
+const left = `
+  capacity - coalesce(sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0) - coalesce(unpriced, 0)`
+
+/** The columns `unpriced`, `available` and `access`. */
+const availability = `coalesce(unpriced, 0), ${left} - coalesce(access, 0), coalesce(access, 0)`
 
 /** The places that a report counts. `parts` defines the areas and their capacities; `among` filters a table of slots. */
 interface OccupancyQueryParts {
@@ -120,15 +134,30 @@ const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
 /** Queries for the reports on individual places and on areas of the auditorium; see queries.ts. */
 export const occupancyQueries = {
+  occupancy: `
+    , held AS (SELECT event_id, count(*) AS held FROM held_places GROUP BY event_id),
+      reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id),
+      ${ahead}, ${unavailablePlaces('ahead')},
+      unpriced_in_all AS (SELECT event_id, sum(unpriced) AS unpriced FROM unpriced_places GROUP BY event_id),
+      lost_in_all AS (SELECT event_id, sum(lost) AS lost FROM lost_places GROUP BY event_id),
+      access AS (SELECT event_id, count(*) AS access FROM access_left GROUP BY event_id)
+    SELECT event_id, name, starts_at, capacity, coalesce(sold, 0), coalesce(reserved, 0), coalesce(held, 0), ${left},
+      coalesce(sold, 0) / nullif(capacity, 0), ${availability}
+    FROM ahead JOIN house USING (event_id) LEFT JOIN sold USING (event_id) LEFT JOIN held USING (event_id)
+      LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id) LEFT JOIN unpriced_in_all USING (event_id)
+      LEFT JOIN access USING (event_id)
+    ORDER BY starts_at, name, event_id`,
   seats: `
-    , ${soldPlaces}, ${lostToWheelchairs}, ${unpricedPlaces('chosen_events')},
+    , ${soldPlaces}, ${unavailablePlaces('chosen_events')},
       in_area AS (SELECT area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY area_id),
       kept AS (SELECT area_id, count(*) AS reserved FROM reservations WHERE event_id = $eventId GROUP BY area_id),
-      held AS (SELECT area_id, count(*) AS held FROM held_places WHERE event_id = $eventId GROUP BY area_id)
-    SELECT area_id, name, capacity, coalesce(in_area.sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
-      coalesce(held, 0), ${leftInArea}
+      held AS (SELECT area_id, count(*) AS held FROM held_places WHERE event_id = $eventId GROUP BY area_id),
+      access AS (SELECT event_id, area_id, count(*) AS access FROM access_left GROUP BY ALL)
+    SELECT area_id, name, capacity, coalesce(sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
+      coalesce(held, 0), ${left}, ${availability}
     FROM usable_areas LEFT JOIN in_area USING (area_id) LEFT JOIN kept USING (area_id) LEFT JOIN held USING (area_id)
       LEFT JOIN lost_places USING (event_id, area_id) LEFT JOIN unpriced_places USING (event_id, area_id)
+      LEFT JOIN access USING (event_id, area_id)
     WHERE event_id = $eventId ORDER BY name, area_id`,
   'seats-packed': `
     , ${soldPlaces}
@@ -143,20 +172,21 @@ export const occupancyQueries = {
   stock({ ticket }: ReportFilter) {
     const { parts, among } = ticket === undefined ? everyPlace : placesOfTicket
     return `
-    , ${ahead}, ${lostToWheelchairs}, ${unpricedPlaces('ahead')}, ${parts},
+    , ${ahead}, ${unavailablePlaces('ahead')}, ${parts},
       in_area AS (
         SELECT event_id, area_id, sum(quantity) AS sold FROM ${among('tickets')} SEMI JOIN ahead USING (event_id) GROUP BY ALL),
       kept AS (SELECT event_id, area_id, count(*) AS reserved FROM ${among('reservations')} GROUP BY ALL),
+      access AS (SELECT event_id, area_id, count(*) AS access FROM ${among('access_left')} GROUP BY ALL),
       lost_in_part AS (SELECT event_id, area_id, sum(lost) AS lost FROM ${among('lost_slots')} GROUP BY ALL),
       held AS (
         SELECT event_id, area_id, sum(places) AS held, string_agg(places || ' ' || what, ', ' ORDER BY places DESC, what) AS what
         FROM (SELECT event_id, area_id, ${heldForInWords} AS what, count(*) AS places FROM ${among('held_places')} GROUP BY ALL)
         GROUP BY event_id, area_id)
-    SELECT event_id, ahead.name, starts_at, parts.name, capacity, coalesce(in_area.sold, 0), coalesce(reserved, 0),
-      coalesce(held, 0), what, ${leftInArea}
+    SELECT event_id, ahead.name, starts_at, parts.name, capacity, coalesce(sold, 0), coalesce(reserved, 0),
+      coalesce(held, 0), what, ${left}, ${availability}
     FROM ahead JOIN (${lessUnusable('parts', among('unusable'))}) AS parts USING (event_id) LEFT JOIN in_area USING (event_id, area_id)
       LEFT JOIN kept USING (event_id, area_id) LEFT JOIN held USING (event_id, area_id)
-      LEFT JOIN lost_in_part USING (event_id, area_id)
+      LEFT JOIN lost_in_part USING (event_id, area_id) LEFT JOIN access USING (event_id, area_id)
       LEFT JOIN (FROM unpriced_places WHERE ${ticket === undefined}) USING (event_id, area_id)
     ORDER BY starts_at, ahead.name, event_id, parts.name, area_id`
   },

@@ -5,7 +5,7 @@ import type { ReportName } from '#shared/reports/reports'
 import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
 import { doorQueries } from './door-queries'
-import { ahead, lostToWheelchairs, occupancyQueries, unpricedPlaces, usableAreas } from './occupancy-queries'
+import { occupancyQueries, usableAreas } from './occupancy-queries'
 import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
@@ -314,18 +314,6 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
         AND given_up.day BETWEEN $from::DATE AND $until::DATE AND given_up.currency = $currency
     ) AS told SEMI JOIN chosen_events USING (event_id) LEFT JOIN events USING (event_id)
     GROUP BY ALL ORDER BY 5 DESC, 1, 2, 7, 6`,
-  occupancy: `
-    , held AS (SELECT event_id, count(*) AS held FROM held_places GROUP BY event_id),
-      reserved AS (SELECT event_id, count(*) AS reserved FROM reservations GROUP BY event_id),
-      ${ahead}, ${lostToWheelchairs}, ${unpricedPlaces('ahead')},
-      unpriced_in_all AS (SELECT event_id, sum(unpriced) AS unpriced FROM unpriced_places GROUP BY event_id),
-      lost_in_all AS (SELECT event_id, sum(lost) AS lost FROM lost_places GROUP BY event_id)
-    SELECT event_id, name, starts_at, capacity, coalesce(sold, 0), coalesce(reserved, 0), coalesce(held, 0),
-      capacity - coalesce(sold, 0) - coalesce(reserved, 0) - coalesce(held, 0) - coalesce(lost, 0) - coalesce(unpriced, 0),
-      coalesce(sold, 0) / nullif(capacity, 0), coalesce(unpriced, 0)
-    FROM ahead JOIN house USING (event_id) LEFT JOIN sold USING (event_id) LEFT JOIN held USING (event_id)
-      LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id) LEFT JOIN unpriced_in_all USING (event_id)
-    ORDER BY starts_at, name, event_id`,
   'due-back': `
     , owed AS (
         SELECT order_id, string_agg(DISTINCT name, ', ' ORDER BY name) AS events, -sum(due_minor) AS due

@@ -68,7 +68,7 @@ it('totals 400 dates spanning three calendar years, excluding a separate date wi
   const productionId = 'long'
   expect(await read('by-event', { productionId })).toHaveLength(400)
   expect(await read('occupancy-by-production', { productionId })).toEqual([
-    [...named('long', 400), 1_600, 400, 0, 0, 1_200, 0.25, 0],
+    [...named('long', 400), 1_600, 400, 0, 0, 1_200, 0.25, 0, 1_200, 0],
   ])
   expect((await read('stock-by-production', { productionId })).map(row => row.at(-2))).toEqual([1_200])
 })

@@ -175,6 +175,7 @@ export const zones = table('zones', 'section_key', {
   first_slot: count,
   last_slot: count,
   capacity: count,
+  is_access: flag,
 })
 
 export const offers = table('offers', 'type_key', {
@@ -299,4 +300,4 @@ export const sales = {
 }
 
 /** The version of the tables and of the logic that computes their rows. A file with a different version is rebuilt. */
-export const schemaVersion = 26
+export const schemaVersion = 27

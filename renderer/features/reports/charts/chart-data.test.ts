@@ -77,7 +77,21 @@ it('starts the busy hours chart at the start of the business day', () => {
 describe('availability', () => {
   it('is drawn over the total capacity, largest first', () => {
     const rowOf = (area: string, capacity: number, left: number) => [
-      ...['ferry', 'Ferry', '2026-11-20T20:00:00Z', area, capacity, capacity - left, 0, 0, '', left],
+      ...[
+        'ferry',
+        'Ferry',
+        '2026-11-20T20:00:00Z',
+        area,
+        capacity,
+        capacity - left,
+        0,
+        0,
+        '',
+        left,
+        0,
+        left,
+        0,
+      ],
     ]
     const chart = drawn('stock', [rowOf('Stalls', 200, 20), rowOf('Balcony', 90, 60)])
     expect(chart).toMatchObject({

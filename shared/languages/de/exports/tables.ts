@@ -54,6 +54,8 @@ export const tables: Catalogue['exportText']['tables'] = {
     reserved: 'Reserviert',
     blocked: 'Gesperrt',
     left: 'Frei',
+    available: 'Verfügbar',
+    accessSeats: 'Barrierefrei',
     unpriced: 'Ohne Preis',
     takenBack: 'Bei Absage zurückgenommen',
     adjustments: 'Abweichungen',

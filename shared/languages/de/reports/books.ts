@@ -17,7 +17,9 @@ export const booksText: Catalogue['booksText'] = {
     reserved: 'Plätze, die auf Zahlung warten: Reservierungen, offene Rechnungen und offene Kartenzahlungen.',
     houseSold: 'Der Anteil der verkauften Plätze einer Vorstellung, gleich wann sie verkauft wurden.',
     blocked: 'Plätze, die das Haus nicht verkauft.',
-    left: 'Plätze mit Preis, die weder verkauft noch reserviert noch gesperrt sind.',
+    available:
+      'Plätze mit Preis, die weder verkauft noch reserviert noch gesperrt sind, ohne barrierefreie Plätze.',
+    accessSeats: 'Freie Rollstuhl- und Begleitplätze. Sie werden nur auf Wunsch verkauft.',
     tickets: 'Verkaufte Tickets abzüglich der zurückgegebenen.',
     unpriced: 'Freie Plätze, für die es kein Ticket gibt.',
     adjustments: 'Freikarten und Preisänderungen an der Kasse, und bei Rückgaben einbehaltenes Geld.',

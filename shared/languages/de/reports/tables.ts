@@ -234,6 +234,7 @@ export const tablesText: Catalogue['tablesText'] = {
       first_slot: 'Die erste Nummer der Folge.',
       last_slot: 'Die letzte Nummer der Folge.',
       capacity: 'Die Zahl der Plätze.',
+      is_access: 'Ob es barrierefreie Plätze sind, etwa Rollstuhl- und Begleitplätze.',
     },
   },
   ticket_types: {

@@ -54,6 +54,8 @@ export const tables = {
     reserved: 'Reserved',
     blocked: 'Held',
     left: 'Left',
+    available: 'Available',
+    accessSeats: 'Access seats',
     unpriced: 'Without a price',
     takenBack: 'Taken back on cancelling',
     adjustments: 'Adjustments',

@@ -229,6 +229,7 @@ export const tablesText = {
       first_slot: 'The first number in the range.',
       last_slot: 'The last number in the range.',
       capacity: 'The number of seats.',
+      is_access: 'Whether these are access seats, such as wheelchair spaces and companion seats.',
     },
   },
   ticket_types: {

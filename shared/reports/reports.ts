@@ -4,6 +4,7 @@ import { bookReports } from './book-reports'
 import type { ReportColumn } from './column'
 import { moneyReports } from './money-reports'
 import { placeReports } from './place-reports'
+import { receivableReports } from './receivable-reports'
 import { runReports } from './run-reports'
 import { salesReports } from './sales-reports'
 import { statement, statementReports } from './statement-reports'
@@ -17,6 +18,7 @@ export const reports = {
   ...runReports,
   ...audienceReports,
   ...bookReports,
+  ...receivableReports,
   statement,
   ...statementReports,
 } as const satisfies Record<string, Record<string, ReportColumn>>

@@ -74,6 +74,7 @@ export function figuresOf(
   for (const order of orders) {
     add('overview', '', { reserved: order.status === 'reserved' ? withoutGoods(order).totalMinor : 0 })
     bookMoney(order, books)
+    bookReceivable(order, books)
     for (const { row, amounts, at } of receivedEntries(order)) add('received', row, amounts, at)
     const goods = [...(wasPaid(order) ? goodsEntries(order) : []), ...depositEntries(order, wasPaid(order))]
     for (const { what, pieces, net, ...booked } of goods) {
@@ -149,6 +150,22 @@ function bookMoney(order: Order, { add }: ExpectedFigures): void {
     if (status === 'due') continue
     add('by-method', method, { refunds: -amountMinor, net: -amountMinor }, at)
     add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, at)
+  }
+}
+
+/** What the customer has yet to pay, and what an agency has taken. Agencies' rows have no order, so they are added together. */
+function bookReceivable(order: Order, { add }: ExpectedFigures): void {
+  const { orderId, status, invoice, reservedUntil, totalMinor, payments, refunds } = order
+  const isUnpaid = (status === 'reserved' || status === 'paying') && Boolean(invoice ?? reservedUntil)
+  add('receivables', orderId, { amount: isUnpaid ? totalMinor : 0 })
+  for (const { method, status, isDeposit, amountMinor } of payments) {
+    if (status !== 'captured') continue
+    if (isUnpaid && isDeposit) add('receivables', orderId, { amount: -amountMinor })
+    if (method === 'agency') add('receivables', '', { amount: amountMinor })
+  }
+  for (const { method, status, isDeposit, amountMinor } of refunds) {
+    if (isUnpaid && isDeposit) add('receivables', orderId, { amount: amountMinor })
+    if (method === 'agency' && status !== 'due') add('receivables', '', { amount: -amountMinor })
   }
 }
 

@@ -70,6 +70,8 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   'closed-months': null,
   owed: { by: ['account'] },
   safe: null,
+  receivables: { by: ['orderId'] },
+  advance: null,
   abandoned: null,
   customers: { by: ['customerId'] },
   audience: {},

@@ -39,8 +39,8 @@ export async function readNow(
   question: ReportQuestion,
   log: Log,
 ): Promise<ReportPage> {
-  const [page] = await withCopyNow(connection, log, ({ store, currency }) =>
-    readReports(store, [question], Date.now(), currency),
+  const [page] = await withCopyNow(connection, log, copy =>
+    readReports(copy.store, [question], Date.now(), copy),
   )
   if (!page) throw new Error('A question has an answer')
   return page

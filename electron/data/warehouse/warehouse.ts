@@ -13,7 +13,7 @@ import { queryCopy } from './reports/query'
 import { readReports } from './reports/read'
 import { openStore, type Store } from './store'
 import { writeSummary } from './summary'
-import { venueDays } from './venue-days'
+import { type VenueCalendar, venueDays } from './venue-days'
 
 let running: { calls: WarehouseCalls; close(): Promise<void> } | undefined
 let beginning = Promise.resolve()
@@ -21,7 +21,7 @@ let beginning = Promise.resolve()
 async function begin(plan: WarehousePlan): Promise<typeof running> {
   const { file, ...access } = plan
   const connection = connect({ ...access, seed: `warehouse-${process.pid}`, log })
-  let opened: { store: Store; loader: Loader; currency: string | undefined } | undefined
+  let opened: ({ store: Store; loader: Loader } & Omit<VenueCalendar, 'name'>) | undefined
   let state: WarehouseState = { phase: 'opening' }
   const onState = (next: WarehouseState) => {
     state = next
@@ -34,7 +34,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
       const store = await openStore(file, name)
       const onVenueChange = () => void inTurn(() => reopenIfOtherThan(name))
       const loader = await startLoader({ connection, store, momentOf, log, onState, onVenueChange })
-      opened = { store, loader, currency }
+      opened = { store, loader, momentOf, currency }
     } catch (error) {
       log.error({ 'event.action': 'warehouse-failed', err: error }, 'cannot open the reporting database')
       onState({ phase: 'failed', problem: String(error) })
@@ -65,7 +65,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const read: WarehouseCalls['read'] = async questions => {
     if (!opened || state.phase !== 'live') throw new Error('not ready')
-    return readReports(opened.store, questions, Date.now(), opened.currency).catch((error: unknown) => {
+    return readReports(opened.store, questions, Date.now(), opened).catch((error: unknown) => {
       log.error({ 'event.action': 'report-failed', err: error }, 'cannot read a report')
       throw error
     })

@@ -108,7 +108,16 @@ function orderRow(order: Order, ticketCount: number, momentOf: MomentOf): OrderF
     is_blank_in_use: isManualTicketInUse(order),
     rebooked_in: order.rebooked?.at(-1)?.orderId,
     blank_day: order.blankTicket && momentOf(Date.parse(order.blankTicket.eventStart)).day,
+    due_day: dueDayOf(order, momentOf),
   }
+}
+
+/** The date that an unpaid order's invoice or reservation shows. Noon falls in the business day of the same date. */
+function dueDayOf(order: Order, momentOf: MomentOf): number | undefined {
+  const dueAt = order.invoice?.dueAt ?? order.reservedUntil
+  if (!dueAt || !stateOf(order).owes) return undefined
+  const { at, hour } = momentOf(Date.parse(dueAt))
+  return momentOf(at + (12 - hour) * 3_600_000).day
 }
 
 /** A ticket that leaves the order is no longer a liability at all, even if the venue keeps part of its price. */

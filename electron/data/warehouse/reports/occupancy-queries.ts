@@ -96,7 +96,7 @@ const unavailablePlaces = (events: string) => `
       GROUP BY ALL HAVING sum(quantity) > 0) USING (event_id, area_id, slot))`
 
 /** The selected events that are upcoming and not cancelled. */
-const ahead = `ahead AS (FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled')`
+export const ahead = `ahead AS (FROM chosen_events WHERE starts_at >= $now::TIMESTAMP AND status <> 'cancelled')`
 
 /** The column `left`, which includes access seats. */
 const left = `

@@ -4,8 +4,10 @@ import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
 import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
+import { buyerToday } from './buyer-today'
 import { doorQueries } from './door-queries'
 import { occupancyQueries, usableAreas } from './occupancy-queries'
+import { receivableQueries } from './receivable-queries'
 import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
@@ -39,8 +41,8 @@ type QueryConditionName = keyof typeof conditions
 
 /**
  * The prefix of every query. It selects the page's tickets, orders, payments and events. Names are joined after
- * aggregation rather than to every ticket, which cuts the time to a third. The rest of the query can use `$now` and the
- * filter's fields as named parameters.
+ * aggregation rather than to every ticket, which cuts the time to a third. The rest of the query can use `$now`, the
+ * business day `$today` and the filter's fields as named parameters.
  * @param isOneOfMany whether anything was sold in another currency; filtering by currency doubles the time
  */
 export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
@@ -80,14 +82,6 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
     -- What counts of orders, each time something came or went: of one way of paying, what was paid that way.
     counted AS NOT MATERIALIZED (${countedFor(filter)})`
 }
-
-/** Joins an order's buyer as `people`. After a merge, the buyer is the surviving record. */
-const buyerToday = `
-    LEFT JOIN (
-      WITH RECURSIVE kept AS (
-        SELECT username, name, phone FROM people WHERE merged_into IS NULL
-        UNION ALL SELECT people.username, kept.name, kept.phone FROM people JOIN kept ON merged_into = kept.username)
-      FROM kept) AS people ON username = customer`
 
 /** The heading under which a row of `goods` is listed. */
 const extraName = "CASE kind WHEN 'gift' THEN 'gift-cards' WHEN 'donation' THEN 'donations' ELSE name END"
@@ -174,6 +168,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...yieldQueries,
   ...doorQueries,
   ...bookQueries,
+  ...receivableQueries,
   overview: `
     SELECT ${summed},
       -- Orders that have or had tickets.

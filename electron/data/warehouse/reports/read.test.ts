@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { businessDays } from '#shared/base/business-day'
 import { reportNames } from '#shared/reports/reports'
 import { areas, events, orders, payments, tickets } from '../schema/tables'
 import { openStore } from '../store'
@@ -53,7 +54,8 @@ it('uses the venue’s currency when there are no sales or events yet', async ()
   const store = await openStore(':memory:', 'UTC')
   await store.clear()
   const question = { names: [], filter: { from: '2000-01-01', until: '2200-01-01' } }
-  expect(await readReports(store, [question], 0, 'GBP').finally(store.close)).toMatchObject([
+  const venue = { momentOf: businessDays('UTC'), currency: 'GBP' }
+  expect(await readReports(store, [question], 0, venue).finally(store.close)).toMatchObject([
     { currency: 'GBP' },
   ])
 })

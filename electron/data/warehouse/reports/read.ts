@@ -1,22 +1,24 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
+import { businessDays, dayText } from '#shared/base/business-day'
 import type { ReportColumnKind } from '#shared/reports/column'
 import type { ReportFilter, ReportPage, ReportQuestion } from '#shared/reports/contract'
 import { type ReportName, reports } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
+import type { VenueCalendar } from '../venue-days'
 import { sharedRows } from './audience-queries'
 import { giftsOwed } from './book-queries'
 import { chosen, queries } from './queries'
 
 /**
  * Runs all the queries for one page at the store's current revision.
- * @param venueCurrency the currency to report in when the venue has no sales or events yet
+ * @param venue its calendar says which day it is, and its currency is used when there are no sales or events yet
  */
 export function readReports(
   store: Store,
   questions: readonly ReportQuestion[],
   now: number,
-  venueCurrency = 'EUR',
+  venue: Omit<VenueCalendar, 'name'> = { momentOf: businessDays('UTC'), currency: undefined },
 ): Promise<ReportPage[]> {
   const at = new Date(now).toISOString()
   return store.read(async reader => {
@@ -34,7 +36,8 @@ export function readReports(
         (await currencyOf(reader, filter)) ??
         currencies[0] ??
         (await usualCurrency(reader)) ??
-        venueCurrency
+        venue.currency ??
+        'EUR'
       const parameters: Parameters = {
         productionId: null,
         eventId: null,
@@ -42,6 +45,7 @@ export function readReports(
         eventIds: JSON.stringify(filter.eventIds),
         currency,
         now: at,
+        today: dayText(venue.momentOf(now).day),
       }
       const beginning = chosen(
         filter,

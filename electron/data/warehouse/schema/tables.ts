@@ -96,6 +96,7 @@ export const orders = table('orders', 'order_id', {
   rebooked_in: optional(text),
   blank_day: optional(day),
   goods_minor: minor,
+  due_day: optional(day),
 })
 export type OrderFactRow = RowOf<typeof orders.columns>
 

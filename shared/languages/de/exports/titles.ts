@@ -270,6 +270,18 @@ export const reportTitles: Catalogue['exportText']['tables']['reports'] = {
     question: 'Was schuldet das Haus seinen Kunden?',
     about: 'Am Ende des letzten Tages.',
   },
+  receivables: {
+    sheet: 'Offene Posten',
+    question: 'Offene Posten',
+    about:
+      'Derzeit unbezahlte Rechnungen und Reservierungen, abzüglich Anzahlungen. Zahlungen von Vorverkaufsstellen werden hier nicht erfasst; ihre Zeile zeigt alle Verkäufe abzüglich Erstattungen.',
+  },
+  advance: {
+    sheet: 'Vorverkauf',
+    question: 'Vorverkauf',
+    about:
+      'Einnahmen für Vorstellungen, die noch nicht begonnen haben, abzüglich Erstattungen und ohne Gebühren.',
+  },
   safe: { sheet: 'Tresor', question: 'Was ist im Tresor?', about: 'Nach seinen Bewegungen und Zählungen.' },
   runs: { sheet: 'Laufzeiten', question: 'Wann läuft welche Produktion?', about: 'Die späteste zuerst.' },
   'run-dates': { sheet: 'Termine', question: 'Wie verkauft sich diese Produktion?', about: runAbout },

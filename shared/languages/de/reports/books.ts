@@ -1,11 +1,13 @@
 import type { Catalogue } from '../..'
 import { tables } from '../exports/tables'
+import { receivablesText } from './receivables'
 import { visitorsText } from './visitors'
 
 export const booksText: Catalogue['booksText'] = {
   ...tables,
   meanings: {
     ...visitorsText.meanings,
+    ...receivablesText.meanings,
     potential:
       'Das Potenzial ist der höchste mögliche Umsatz: jeder Platz zum heutigen Höchstpreis seiner Zone. Hausplätze zählen als Plätze; technische Sperren, Entwürfe und abgesagte Termine nicht.',
     shareSold: 'Verkauft, als Anteil der angebotenen Plätze.',

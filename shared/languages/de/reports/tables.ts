@@ -157,6 +157,8 @@ export const tablesText: Catalogue['tablesText'] = {
       blank_day: 'Der Tag der Vorstellung, für den dieses Blankoticket verkauft wurde.',
       mischarged_minor: 'Kartenzahlungen ohne Ticket, die noch nicht erstattet sind.',
       invoice: 'Die Rechnungsnummer.',
+      due_day:
+        'Bei einem unbezahlten Auftrag das Zahlungsziel der Rechnung oder der Ablauftag der Reservierung.',
     },
   },
   holds: {

@@ -267,6 +267,17 @@ export const reportTitles = {
     question: 'What does the house owe its customers?',
     about: 'At the end of the last day.',
   },
+  receivables: {
+    sheet: 'Receivables',
+    question: 'Receivables',
+    about:
+      'Unpaid invoices and reservations as of now, less deposits. An agency’s payments are not recorded here, so its row shows all its sales less its refunds.',
+  },
+  advance: {
+    sheet: 'Advance',
+    question: 'Advance sales',
+    about: 'Money taken for performances that have not yet begun, net of refunds and excluding booking fees.',
+  },
   safe: { sheet: 'Safe', question: 'What is in the safe?', about: 'By its movements and counts.' },
   runs: { sheet: 'Runs', question: 'When does each production run?', about: 'The latest first.' },
   'run-dates': { sheet: 'Dates', question: 'How is this production selling?', about: runAbout },

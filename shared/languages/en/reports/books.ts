@@ -1,4 +1,5 @@
 import { tables } from '../exports/tables'
+import { receivablesText } from './receivables'
 import { visitorsText } from './visitors'
 
 /** Text for the report tables on screen. To reword a string that comes from the exports, override it here. */
@@ -7,6 +8,7 @@ export const booksText = {
   /** Keyed by a column's heading or its `means` value. */
   meanings: {
     ...visitorsText.meanings,
+    ...receivablesText.meanings,
     potential:
       'Potential is the most that it could take: every place at today’s top price of its zone. House seats count as places; technical holds, drafts and cancelled dates do not.',
     shareSold: 'Sold, as a share of the places on offer.',

@@ -152,6 +152,7 @@ export const tablesText = {
       blank_day: 'The day of the performance that the manual ticket was sold for.',
       mischarged_minor: 'The amount charged to cards in error and not yet refunded.',
       invoice: 'The invoice number.',
+      due_day: 'For an unpaid order, the due date of its invoice or the expiry date of its reservation.',
     },
   },
   holds: {

@@ -10,6 +10,7 @@ import { buyersAt, customerEntry, drawCustomers, limitBookings } from './custome
 import { doorEntries } from './door'
 import { hallEntries } from './halls'
 import { mapInSlices } from './in-slices'
+import { invoiceSchools } from './invoices'
 import { Office, occasionAt, type ScheduledDemoAction } from './office'
 import { packageEntries } from './packages'
 import { audienceOf } from './past-sales'
@@ -46,6 +47,7 @@ export async function buildDemo({ seed, now }: { seed: number; now: string }): P
   const visits = () => [...audiences.values()].flatMap(audience => audience.visits)
   limitBookings(visits(), nowMs)
   const trade = lastWeeksTrade({ audiences, calendar, nowMs, random })
+  invoiceSchools(audiences, calendar)
 
   const office = new Office()
   const past = [

@@ -141,6 +141,13 @@ describe('its history', () => {
     expect(new Set(daysAgo.filter(days => days >= 364 && days < 392)).size).toBe(28)
   })
 
+  it('has an overdue invoice and one that is not yet due, neither of which can expire', () => {
+    const invoiced = inventory.orders.filter(({ invoice }) => invoice)
+    expect(invoiced.map(({ invoice }) => invoice?.dueAt.slice(0, 10))).toEqual(['2026-11-08', '2026-11-25'])
+    for (const { status, reservedUntil } of invoiced)
+      expect([status, reservedUntil]).toEqual(['reserved', undefined])
+  })
+
   it('has guest lists with free tickets', () => {
     const guests = inventory.orders.filter(({ guestOf }) => guestOf)
     expect(guests.map(({ totalMinor }) => totalMinor)).toEqual(Array(7).fill(0))

@@ -1,6 +1,7 @@
 import { v7 } from 'uuid'
 import { likelyTenders } from '#shared/base/money'
 import type { AuditAction } from '#shared/contract/actions'
+import type { Invoice } from '#shared/orders/invoice'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
@@ -27,8 +28,10 @@ export interface DemoVisit {
   collects?: boolean
   /** The customer is on a guest list. */
   guest?: { customerName: string; guestOf: string; isForCollection: true }
-  /** The customer reserves without paying. */
-  reserves?: { until: string; customerName: string; customerPhone: string }
+  /** The customer reserves without paying, or is sent an invoice. */
+  reserves?:
+    | { until: string; customerName: string; customerPhone: string }
+    | { invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 }
 
 /** Turns the visit into an order, built and numbered as a till would do it. */

@@ -15,7 +15,7 @@ export const receivableReports = {
     due: { heading: 'dueDate', kind: 'day' },
     daysOverdue: { heading: 'daysOverdue', kind: 'count' },
     overdue: sum('overdue', 'money'),
-    amount: { ...sum('amount', 'money'), means: 'receivable' },
+    amount: sum('amountOwed', 'money'),
   },
   /** Always one row. `amount` is the total of the other columns, and `later` is the ticket liability in the accounts. */
   advance: {

@@ -135,6 +135,7 @@ export const tables: Catalogue['exportText']['tables'] = {
     dueDate: 'Fällig am',
     daysOverdue: 'Tage überfällig',
     overdue: 'Überfällig',
+    amountOwed: 'Offener Betrag',
     advance: 'Vorverkauf',
     forToday: 'Für heute',
     forLaterDays: 'Für spätere Tage',

@@ -4,10 +4,11 @@ export const receivablesText: Catalogue['receivablesText'] = {
   meanings: {
     advance:
       'Einnahmen für Vorstellungen, die noch nicht begonnen haben, mit Anzahlungen und ihrem Anteil an Abos, abzüglich Erstattungen und ohne Gebühren.',
-    receivable:
+    amountOwed:
       'Die Summe des Auftrags abzüglich Anzahlungen. Bei einer Vorverkaufsstelle ihre Verkäufe abzüglich ihrer Erstattungen, auch wenn sie schon gezahlt hat.',
     dueDate:
       'Das Zahlungsziel der Rechnung oder der Tag, an dem die Reservierung abläuft. Nach einer Anzahlung der Tag der ersten Vorstellung.',
+    daysOverdue: 'Die Zahl der Tage seit der Fälligkeit.',
     overdue: 'Der Betrag, dessen Fälligkeit verstrichen ist.',
   },
 }

@@ -135,6 +135,7 @@ export const tables = {
     dueDate: 'Due date',
     daysOverdue: 'Days overdue',
     overdue: 'Overdue',
+    amountOwed: 'Amount owed',
     advance: 'Advance',
     forToday: 'For today',
     forLaterDays: 'For later days',

@@ -3,10 +3,11 @@ export const receivablesText = {
   meanings: {
     advance:
       'Money taken for performances that have not yet begun, including deposits and their share of season tickets, net of refunds and excluding booking fees.',
-    receivable:
+    amountOwed:
       'The order’s total, less any deposit. For an agency, its sales less its refunds, whether or not it has paid you.',
     dueDate:
       'The date on the invoice, or the day the reservation expires. After a deposit, the day of the first performance.',
+    daysOverdue: 'The number of days since the due date.',
     overdue: 'The amount whose due date has passed.',
   },
 }

@@ -25,6 +25,38 @@ test('a counter sale appears live in the overview', mainJourney, async ({ till, 
   await manager.page.close()
 })
 
+test('the overview compares with last year, remembers a chosen comparison and leads to the debts', async ({
+  till,
+}) => {
+  const { page } = await openCounter(till, 'manager')
+  await new ReportsPage(page).open()
+  await expect(page.getByRole('combobox', { name: 'Period' })).toHaveValue('week')
+  await expect(page.getByRole('combobox', { name: 'Comparison' })).toHaveValue('last-year')
+  await expect(page.getByText(/ 20\d\d, up to \d\d:\d\d$/)).toBeVisible()
+
+  const rows = page.getByRole('region', { name: /^Next six weeks/ }).locator('tbody tr')
+  await expect(rows.first()).toContainText(/\d+ points behind/)
+  const name = await rows.first().getByRole('link').innerText()
+  const weakest = rows.filter({ has: page.getByRole('link', { name, exact: true }) }).first()
+  await weakest.getByRole('button').click()
+  await page.getByRole('button', { name: 'Clear: Earlier production' }).click()
+  await expect(weakest).not.toContainText('behind')
+  await page.reload()
+  await weakest.getByRole('button', { name: 'Choose a production' }).click()
+  await page.getByRole('button', { name: 'Use the suggestion' }).click()
+  await expect(weakest).toContainText('behind')
+  await page.keyboard.press('Escape')
+  await weakest.getByRole('link').click()
+  await expect(page.getByRole('combobox', { name: 'Production', exact: true })).toHaveValue(
+    new RegExp(`^${name}`),
+  )
+
+  await page.goBack()
+  await page.getByRole('link', { name: 'See who owes money' }).click()
+  await expect(page).toHaveURL(/#\/reports\/receivables/)
+  await page.close()
+})
+
 test(
   'a row opens its details by mouse and by keyboard, and the URL reflects the choice',
   mainJourney,
@@ -78,7 +110,7 @@ test(
     await expect(page.getByText('Type an amount of zero or more, such as 25000.')).toBeVisible()
     for (const month of await months.all()) await month.fill('70000')
     await page.keyboard.press('Enter')
-    await expect(page.getByText(/% of the target of €70,000 /)).toBeVisible()
+    await expect(page.getByText(/% of the €70,000 target/)).toBeVisible()
 
     await period.selectOption('28-days')
     await period.selectOption('own')

@@ -21,6 +21,8 @@ export const reportFilter = z.strictObject({
   /** Business days of the venue, inclusive. */
   from: day,
   until: day,
+  /** Counts the last day only up to the current time of day, for comparison with a period that ends today. */
+  isUpToNow: z.boolean().optional(),
   /** Defaults to the production's currency, or else to the currency with the highest takings. */
   currency: currency.optional(),
   productionId: id.optional(),
@@ -30,6 +32,8 @@ export const reportFilter = z.strictObject({
   eventType: z.string().max(60).optional(),
   /** Only the `customers` and `audience` reports use these. */
   ...customerFilter.shape,
+  /** The earlier production to compare each production with. Only the `upcoming` report uses it. */
+  against: z.record(id, id).optional(),
   /** The maximum number of rows in the `customers` report. */
   mostCustomers: z.number().int().min(1).optional(),
   /** The name of a ticket type, in any event. Only the `stock` report uses it. */

@@ -3,6 +3,9 @@
 /** The zone for places that no ticket type covers, or that are no longer on the plan. */
 export const noZone = 'no-zone'
 
+/** How many business days the `upcoming` report covers, starting with today. */
+export const upcomingDays = 42
+
 const productionId = { heading: 'productionId', kind: 'text', isId: true } as const
 const eventId = { heading: 'eventId', kind: 'text', isId: true } as const
 const starts = { heading: 'performance', kind: 'instant' } as const
@@ -47,6 +50,22 @@ export const runReports = {
     sold: { heading: 'sold', kind: 'count' },
     full: selling.full,
     sales: { heading: 'ticketSales', kind: 'money' },
+  },
+  /**
+   * The performances of the next six weeks, furthest behind first. `earlier` is the share that the production named in the
+   * filter's `against` had sold the same number of days ahead. `gap` is the difference, in whole percentage points.
+   */
+  upcoming: {
+    eventId,
+    productionId,
+    event: { heading: 'event', kind: 'text' },
+    starts,
+    days: { heading: 'daysToGo', kind: 'count' },
+    sold: selling.full,
+    gross: { heading: 'taken', kind: 'money', isSummed: true },
+    against: { heading: 'comparedWith', kind: 'text', isRare: true },
+    earlier: { heading: 'shareSoldThen', kind: 'share', isRare: true },
+    gap: { heading: 'gap', kind: 'share', isRare: true },
   },
   'run-zones': {
     zone: { heading: 'priceZone', kind: 'text' },

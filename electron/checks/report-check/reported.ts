@@ -80,6 +80,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   'door-exceptions': null,
   pace: null,
   runs: null,
+  upcoming: null,
   'run-dates': { by: ['eventId'] },
   // A day gets a row even if its only transaction was the payment of a debt. That row repeats the totals.
   'run-pace': { by: ['productionId', 'day'], isPartial: true },

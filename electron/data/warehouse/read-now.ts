@@ -21,13 +21,13 @@ export async function withCopyNow<T>(
   work: (copy: WarehouseSnapshot) => Promise<T>,
 ): Promise<T> {
   const { revision: now } = await connection.range('', '\0', { limit: 1 })
-  const { name, momentOf, currency } = await venueDays(connection)
+  const { name, ...venue } = await venueDays(connection)
   const store = await openStore(':memory:', name)
   try {
-    const loader = await startLoader({ connection, store, momentOf, log, onState: () => {} })
+    const loader = await startLoader({ connection, store, momentOf: venue.momentOf, log, onState: () => {} })
     await loader.reached(now).finally(loader.close)
     const loaded = await store.read(reader => reader.runAndReadAll('SELECT revision FROM loaded'))
-    return await work({ store, momentOf, currency, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
+    return await work({ ...venue, store, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
   } finally {
     store.close()
   }

@@ -5,6 +5,7 @@ import { keyspace, prefixEnd } from '../keyspace'
 /** How this venue maps instants to business days. `name` identifies the rule; rows made by another rule are rebuilt. */
 export interface VenueCalendar {
   name: string
+  timeZone: string
   momentOf(at: number): VenueMoment
   /** The currency in the venue's settings. */
   currency: string | undefined
@@ -24,6 +25,7 @@ export async function venueDays(connection: Connection): Promise<VenueCalendar> 
   const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = named ?? venues[0] ?? {}
   return {
     name: `${timeZone} ${businessDayStartsAt}`,
+    timeZone,
     momentOf: businessDays(timeZone, businessDayStartsAt),
     currency: setting?.ok ? setting.value.currency : undefined,
   }

@@ -30,11 +30,11 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const open = async () => {
     try {
-      const { name, momentOf, currency } = await venueDays(connection)
+      const { name, timeZone, momentOf, currency } = await venueDays(connection)
       const store = await openStore(file, name)
       const onVenueChange = () => void inTurn(() => reopenIfOtherThan(name))
       const loader = await startLoader({ connection, store, momentOf, log, onState, onVenueChange })
-      opened = { store, loader, momentOf, currency }
+      opened = { store, loader, timeZone, momentOf, currency }
     } catch (error) {
       log.error({ 'event.action': 'warehouse-failed', err: error }, 'cannot open the reporting database')
       onState({ phase: 'failed', problem: String(error) })

@@ -3,6 +3,7 @@ import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
 import { audienceStates } from './audience/gallery'
+import { overviewStates } from './overview/gallery'
 import { plusDays } from './rules/days'
 import { withRun } from './statement/gallery'
 
@@ -37,12 +38,6 @@ function withoutSales({ answers, day }: Recording) {
   for (const report of day['reports.read'].flatMap(page => page.reports))
     report.rows = report.name === 'owed' ? report.rows.map(([account = '']) => [account, 0]) : []
   Object.assign(answers, { ...day, ...answers, 'drawers.days': { closings: [], movements: [] } })
-}
-
-/** The recording has only one period, so mirror its days to create a previous period. */
-function withDaysBefore({ reports }: Recording) {
-  const rows = reports.find(({ name }) => name === 'by-day')?.rows ?? []
-  rows.push(...rows.map(([, ...sums], n) => [plusDays(String(rows[0]?.[0]), -1 - n), ...sums]))
 }
 
 /** One report for each chart type, plus the reports that have text in their rows. */
@@ -155,11 +150,7 @@ export const states: Record<string, GalleryState> = {
     answers: { 'reports.accounts': refused },
     shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
   },
-  'reports/overview': {
-    path: '/reports/overview?period=28-days',
-    change: withDaysBefore,
-    shows: ({ overviewText }) => overviewText.running.title,
-  },
+  ...overviewStates,
   ...Object.fromEntries(reportStates),
   'reports/statement': {
     path: '/reports/statement?productionId=run',

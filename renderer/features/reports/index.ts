@@ -9,6 +9,7 @@ export const feature: Feature = {
       path: '/reports',
       help: 'office/reports',
       helpAt: {
+        '/reports/overview': 'office/overview',
         '/reports/audience': 'office/customer-lists',
         '/reports/first-visits': 'office/customer-lists',
         '/reports/not-back': 'office/customer-lists',

@@ -12,6 +12,7 @@ import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
 import { typeNames } from './type-names'
+import { upcomingQuery } from './upcoming-query'
 import { yieldQueries } from './yield-queries'
 
 const revenueStates = orderState.options.filter(status => orderStates[status].isRevenue)
@@ -48,6 +49,7 @@ type QueryConditionName = keyof typeof conditions
 export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const period = [
     'day BETWEEN $from::DATE AND $until::DATE',
+    ...(filter.isUpToNow ? ['(day < $until::DATE OR happened_at < $cutOff::TIMESTAMP)'] : []),
     ...(isOneOfMany ? ['currency = $currency'] : []),
   ]
   const asked = (...parts: QueryConditionName[]) =>
@@ -167,6 +169,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...statementQueries,
   ...yieldQueries,
   ...doorQueries,
+  upcoming: upcomingQuery,
   ...bookQueries,
   ...receivableQueries,
   overview: `

@@ -54,7 +54,7 @@ it('uses the venue’s currency when there are no sales or events yet', async ()
   const store = await openStore(':memory:', 'UTC')
   await store.clear()
   const question = { names: [], filter: { from: '2000-01-01', until: '2200-01-01' } }
-  const venue = { momentOf: businessDays('UTC'), currency: 'GBP' }
+  const venue = { timeZone: 'UTC', momentOf: businessDays('UTC'), currency: 'GBP' }
   expect(await readReports(store, [question], 0, venue).finally(store.close)).toMatchObject([
     { currency: 'GBP' },
   ])

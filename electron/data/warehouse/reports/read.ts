@@ -1,5 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { businessDays, dayText } from '#shared/base/business-day'
+import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
+import { instantAt, laterOnClock, localAt } from '#shared/base/local-time'
 import type { ReportColumnKind } from '#shared/reports/column'
 import type { ReportFilter, ReportPage, ReportQuestion } from '#shared/reports/contract'
 import { type ReportName, reports } from '#shared/reports/reports'
@@ -18,7 +19,11 @@ export function readReports(
   store: Store,
   questions: readonly ReportQuestion[],
   now: number,
-  venue: Omit<VenueCalendar, 'name'> = { momentOf: businessDays('UTC'), currency: undefined },
+  venue: Omit<VenueCalendar, 'name'> = {
+    timeZone: 'UTC',
+    momentOf: businessDays('UTC'),
+    currency: undefined,
+  },
 ): Promise<ReportPage[]> {
   const at = new Date(now).toISOString()
   return store.read(async reader => {
@@ -43,6 +48,8 @@ export function readReports(
         eventId: null,
         ...filter,
         eventIds: JSON.stringify(filter.eventIds),
+        against: JSON.stringify(filter.against ?? {}),
+        cutOff: filter.isUpToNow ? sameMinuteOn(filter.until, now, venue) : null,
         currency,
         now: at,
         today: dayText(venue.momentOf(now).day),
@@ -66,6 +73,12 @@ export function readReports(
   })
 }
 
+/** The end of the minute at which the venue's clocks showed the current time on an earlier business day. */
+function sameMinuteOn(day: string, now: number, { timeZone, momentOf }: Omit<VenueCalendar, 'name'>): string {
+  const local = laterOnClock(localAt(now, timeZone), (dayNumber(day) - momentOf(now).day) * 86_400_000)
+  return new Date((instantAt(local, timeZone) ?? now) + 60_000).toISOString()
+}
+
 /** The currency of the filter's production, if it names one. */
 async function currencyOf(reader: DuckDBConnection, { productionId }: ReportFilter) {
   if (productionId === undefined) return undefined
@@ -81,7 +94,7 @@ async function usualCurrency(reader: DuckDBConnection): Promise<string | undefin
   return found.getRows()[0]?.[0]?.toString()
 }
 
-type Parameters = Record<string, string | number | null | undefined>
+type Parameters = Record<string, string | number | boolean | null | undefined>
 
 /** The rows of one report, with columns in the order given in shared/reports/reports. */
 export async function readReport(

@@ -47,8 +47,8 @@ export function PeriodField(props: {
           onValue={value => onPeriod(periodOf(value))}
         />
       </div>
-      {/* After midnight, "today" still means the previous evening's business day. */}
-      {(period === 'today' || period === 'yesterday') && (
+      {/* After midnight, "today" still means the previous evening's business day. A season's dates are not obvious either. */}
+      {(period === 'today' || period === 'yesterday' || period === 'season') && (
         <span className="whitespace-nowrap pr-1 text-ink-soft">{daysText(daysOf(period, today))}</span>
       )}
       {isOwn && (

@@ -2,119 +2,115 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { ReportPage } from '#shared/reports/contract'
+import { meaningOfColumn, type ReportName } from '#shared/reports/reports'
+import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
-import { count, decimal } from '../../../ui/text'
-import { meaningOf, overviewText } from '../../../ui/text/later'
-import { pathOf } from '../pages'
-import { changeOf, type SalesTotals, soldFrom } from '../rules/compare'
-import type { DayAndHour } from '../rules/days'
+import { booksText, overviewText } from '../../../ui/text/later'
+import { addressOf, type ReportSelection } from '../rules/asked'
+import { changeOf } from '../rules/compare'
 import { columnOf, sumOf } from '../rules/table'
-import { moneyText, shareText, type ValueFormatContext } from '../rules/value-text'
+import { moneyText, shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 
-export interface FiguresProps {
+const text = overviewText.figures
+
+/** The total of one column of a page's report. */
+export const totalOf = (page: ReportPage, name: ReportName, key: string) =>
+  sumOf(rowsOf(page, name), columnOf(name, key))
+
+interface SalesFiguresProps {
   now: ReportPage
   /** The reports for the comparison period. */
   earlier: ReportPage | undefined
-  /** The cut-off for comparing both periods, if the current period is still in progress. */
-  upTo: DayAndHour | undefined
-  /** If `upTo` is set, the hourly figures for each period's last day. */
-  lastDays: Record<'now' | 'earlier', ReportPage | undefined>
   told: ValueFormatContext
 }
 
-const text = overviewText.figures
-/** If any amount is longer than this, all figures use a smaller font so that the cents fit. */
-const mostLetters = 10
-
-/** The headline figures for money in and out, each with its context. */
-export function Figures({ now, earlier, upTo, lastDays, told }: FiguresProps) {
-  const { gross, refunds, due, net, tickets, orders, reserved } = figuresOf(now)
-  const money = (minor: number) => moneyText(minor, told.currency)
-  const allSold = soldOf(now).tickets
-  const returned = allSold - tickets
-  const later = (lastDay: ReportPage | undefined) =>
-    upTo && lastDay && soldFrom(rowsOf(lastDay, 'by-time'), upTo.hour, told)
-  const sold = soldOf(now, later(lastDays.now))
-  const before = earlier && soldOf(earlier, later(lastDays.earlier))
+/** The period's headline figures, each with its earlier amount. */
+export function SalesFigures({ now, earlier, told }: SalesFiguresProps) {
+  const due = totalOf(now, 'overview', 'due')
   return (
-    <dl
-      aria-label={text.label}
-      className="group grid shrink-0 grid-cols-[repeat(4,1.25fr)_repeat(2,1fr)] narrow:grid-cols-3 overflow-hidden rounded-card border border-line bg-surface shadow-raised print:mb-4 print:shadow-none"
-    >
-      <Figure
-        name={text.net}
-        value={money(net)}
-        note={net > 0 && tickets > Math.max(0, returned) && text.perTicket(money(Math.round(net / tickets)))}
-      >
-        <Change now={sold.netMinor} before={before?.netMinor} text={money} upTo={upTo} />
-      </Figure>
-      <Figure name={text.gross} value={money(gross)}>
-        <Change now={sold.grossMinor} before={before?.grossMinor} text={money} upTo={upTo} />
-      </Figure>
-      <Figure name={text.refunds} value={money(refunds)}>
-        {due === 0 ? (
-          gross > 0 && text.ofTaken(shareText(Math.abs(refunds / gross)))
-        ) : (
-          <Link href={pathOf('due-back')} className="whitespace-normal text-warn underline">
-            {due < 0 ? text.due(money(-due)) : text.wasDue(money(due))}
-          </Link>
-        )}
-      </Figure>
-      <Figure name={text.tickets} value={count(allSold)} note={returned > 0 && text.returned(returned)}>
-        <Change now={sold.tickets} before={before?.tickets} text={count} upTo={upTo} />
-      </Figure>
-      <Figure name={text.orders} value={count(orders)}>
-        {orders > 0 && text.perOrder(decimal(allSold / orders, 1))}
-      </Figure>
-      <Figure name={text.reserved} value={money(reserved)}>
-        {text.asOfNow}
-      </Figure>
+    <dl aria-label={text.label} className="grid grid-cols-[repeat(4,auto)] gap-x-4">
+      {['net', 'gross', 'refunds', 'tickets'].map(key => {
+        const column = columnOf('overview', key)
+        const textOf = (value: number) => valueText(value, column.kind, told)
+        const value = totalOf(now, 'overview', key)
+        const before = earlier && totalOf(earlier, 'overview', key)
+        return (
+          <Figure
+            key={key}
+            name={booksText.headings[column.heading]}
+            meaning={meaningOfColumn(column, booksText)}
+            value={textOf(value)}
+          >
+            {before !== undefined && (
+              <p>
+                {key !== 'refunds' && <Change share={changeOf(value, before)} />}{' '}
+                {text.against(textOf(before))}
+              </p>
+            )}
+            {key === 'refunds' && due !== 0 && (
+              <Link href="/reports/due-back" className="text-warn underline">
+                {due < 0 ? text.due(textOf(-due)) : text.wasDue(textOf(due))}
+              </Link>
+            )}
+          </Figure>
+        )
+      })}
     </dl>
   )
 }
 
-const keys = ['gross', 'refunds', 'due', 'net', 'tickets', 'orders', 'reserved', 'beside'] as const
-
-export function figuresOf(page: ReportPage): Record<(typeof keys)[number], number> {
-  const [row = []] = rowsOf(page, 'overview')
-  const figure = (key: string) => Number(row[columnOf('overview', key).at] ?? 0)
-  return Object.fromEntries(keys.map(key => [key, figure(key)])) as ReturnType<typeof figuresOf>
-}
-
-function soldOf(
-  page: ReportPage,
-  without: SalesTotals = { tickets: 0, grossMinor: 0, netMinor: 0 },
-): SalesTotals {
-  return {
-    grossMinor: figuresOf(page).gross - without.grossMinor,
-    netMinor: figuresOf(page).net - without.netMinor,
-    tickets: sumOf(rowsOf(page, 'by-time'), columnOf('by-time', 'sold')) - without.tickets,
-  }
-}
-
-interface FigureProps {
-  name: string
-  value: string
-  note?: string | false
-  children: ReactNode
-}
-
-function Figure({ name, value, note, children }: FigureProps) {
+/** The whole venue's advance and receivables as of now, whatever the page's filter. */
+export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelection }) {
+  const money = (minor: number) => moneyText(minor, page.currency)
+  const overdue = totalOf(page, 'receivables', 'overdue')
+  const look = 'relative justify-center px-4 py-2.5 print:shadow-none'
   return (
-    <div className="-mt-px -ml-px min-w-0 border-line border-t border-l px-3.5 py-2.5">
-      <dt className="truncate text-ink-soft text-meta" title={meaningOf(name)}>
-        {name}
+    <div className="grid w-56 narrow:w-auto shrink-0 narrow:grid-cols-2 gap-2.5">
+      <Card className={look}>
+        <dl>
+          <Figure
+            name={booksText.headings.advance}
+            meaning={booksText.meanings.advance}
+            value={money(totalOf(page, 'advance', 'amount'))}
+          >
+            {text.advance}
+          </Figure>
+        </dl>
+      </Card>
+      <Card className={classes(look, 'hover:border-line-strong')}>
+        <dl>
+          <Figure
+            name={text.receivables}
+            meaning={booksText.reports.receivables.about}
+            value={money(totalOf(page, 'receivables', 'amount'))}
+          >
+            <p className={classes(overdue > 0 && 'font-[550] text-danger')}>
+              {overdue > 0 ? text.overdue(money(overdue)) : text.noneOverdue}
+            </p>
+            <Link
+              href={addressOf('/reports/receivables', asked.currency ? { currency: asked.currency } : {})}
+              className="text-accent after:absolute after:inset-0 hover:underline print:hidden"
+            >
+              {text.whoOwes}
+            </Link>
+          </Figure>
+        </dl>
+      </Card>
+    </div>
+  )
+}
+
+function Figure(props: { name: string; meaning: string | undefined; value: string; children: ReactNode }) {
+  return (
+    <div>
+      <dt className="relative z-1 w-fit text-ink-soft text-meta" title={props.meaning}>
+        {props.name}
       </dt>
-      <dd
-        data-long={value.length > mostLetters || undefined}
-        className="truncate text-figure not-narrow:group-has-data-long:text-title"
-        title={value}
-      >
-        {value}
+      <dd className={classes('whitespace-nowrap', props.value.length > 11 ? 'text-title' : 'text-figure')}>
+        {props.value}
       </dd>
-      <dd className={classes('truncate text-ink-faint text-meta', !note && 'min-h-4')}>{children}</dd>
-      {note && <dd className="truncate text-ink-soft text-meta">{note}</dd>}
+      <dd className="min-h-4 text-ink-soft text-meta">{props.children}</dd>
     </div>
   )
 }
@@ -122,29 +118,13 @@ function Figure({ name, value, note, children }: FigureProps) {
 /** A percentage above 999% is meaningless. */
 const mostShown = 9.99
 
-/**
- * Shows the change from the earlier period: an arrow, a percentage and the earlier figure. While the period is in
- * progress, the percentage is not based on the headline figure, so the hour at which the comparison stops is shown
- * instead.
- */
-function Change(props: {
-  now: number
-  before: number | undefined
-  upTo: DayAndHour | undefined
-  text(value: number): string
-}) {
-  const { now, before = 0, upTo } = props
-  const share = changeOf(now, before)
-  // Otherwise "−100%" would appear under a non-zero figure until the end of the hour in which the first sale was made.
-  if (share === undefined || (upTo && now === 0)) return null
+function Change({ share }: { share: number | undefined }) {
+  if (!share) return null
   const Arrow = share < 0 ? ArrowDown : ArrowUp
   return (
-    <>
-      <span className={classes('font-[550]', share < 0 ? 'text-danger' : 'text-ok')}>
-        <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
-        {share > mostShown ? `> ${shareText(mostShown)}` : shareText(share)}
-      </span>{' '}
-      {upTo ? text.until(upTo.hour) : text.from(props.text(before))}
-    </>
+    <span className={classes('whitespace-nowrap font-[550]', share < 0 ? 'text-danger' : 'text-ok')}>
+      <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
+      {share > mostShown ? `> ${shareText(mostShown)}` : shareText(share)}
+    </span>
   )
 }

@@ -1,50 +1,54 @@
-import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
+import { Select } from '../../../ui/select'
 import { booksText, overviewText } from '../../../ui/text/later'
 import { Answer } from '../answer'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
-import { HouseSoldNote } from '../house-sold-note'
-import { NothingToShow } from '../nothing-to-show'
 import { ReportHead } from '../report-head'
 import { chosenIn } from '../rules/choices'
+import { baselines } from '../rules/compare'
 import { narrowedTo } from '../rules/narrowed'
-import { daysText, periodText } from '../rules/period-text'
+import { periodText } from '../rules/period-text'
 import { Stamp } from '../stamp'
-import { ReportTable } from '../table/report-table'
 import { useAsked } from '../use-asked'
-import { rowsOf } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
-import { Figures } from './figures'
-import { OverviewCharts } from './overview-charts'
-import { ReceivedCard } from './received-card'
+import { Balances } from './figures'
 import { SalesCard } from './sales-card'
+import { UpcomingCard } from './upcoming-card'
 import { useOverview, usual } from './use-overview'
+import { useUpcoming } from './use-upcoming'
 
 const { question, about } = booksText.reports.overview
+/** The latest choice is remembered, so that a venue in its first year does not always open on an empty comparison. */
+const storageName = 'ticketcd.reports.baseline'
 
-/** The venue at a glance: sales against the previous period and the target, money in and out, and productions. */
+/** Answers three questions: how sales compare with an earlier period, which show is behind, and who owes money. */
 export function Overview() {
   const [asked, ask] = useAsked(usual)
-  const { period = usual } = asked
+  const { period = usual, against = localStorage.getItem(storageName) } = asked
+  const baseline = baselines.find(name => name === against) ?? 'last-year'
   const { day: today } = useVenueMoment()
   const choices = useChoices()
-  const figures = useOverview(asked)
-  const { reading, now, earlier, before, table, told, legend } = figures
-  const rows = rowsOf(now, table.name)
+  const figures = useOverview(asked, baseline)
+  const upcoming = useUpcoming(asked, today)
+  const { reading, now, balances, told, legend } = figures
   const { label } = chosenIn(choices, asked)
   const when = [label, asked.eventType, ...narrowedTo(asked), periodText(period, today)]
     .filter(Boolean)
     .join(' · ')
+  function refresh() {
+    reading.again()
+    upcoming.again()
+  }
   return (
     <div className="flex h-full min-h-0 min-w-0 flex-col gap-2.5 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
       <ReportHead title={question} about={about} when={when}>
-        <Stamp page={now} isWaiting={reading.isWaiting} onAgain={reading.again} />
-        {now && !reading.isOld && rows.length > 0 && (
+        <Stamp page={now} isWaiting={reading.isWaiting} onAgain={refresh} />
+        {now && !reading.isOld && upcoming.page && (
           <ExportMenu
-            page={now}
-            name={table.name}
+            page={upcoming.page}
+            name="upcoming"
             pageName="overview"
             days={figures.filter}
             chart={figures.running?.chart}
@@ -54,29 +58,27 @@ export function Overview() {
         )}
       </ReportHead>
       <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
-        {before && (
-          <p className="ml-auto text-ink-faint text-meta">
-            {overviewText.figures.against(daysText(before.days))}
-          </p>
+        {period !== 'everything' && (
+          <Select
+            label={overviewText.comparison}
+            labelShown={false}
+            value={baseline}
+            options={baselines.map(value => ({ value, label: overviewText.baselines[value] }))}
+            onValue={against => {
+              localStorage.setItem(storageName, against)
+              ask({ ...asked, against })
+            }}
+          />
         )}
       </FilterBar>
-      <FailureCallout state={reading.state} />
-      {now && (
+      <FailureCallout state={reading.state.status === 'failed' ? reading.state : upcoming.state} />
+      {balances && (
         <Answer isOld={reading.isOld}>
-          <Figures {...{ now, earlier, told }} upTo={before?.upTo} lastDays={figures.lastDays} />
           <div className="flex shrink-0 narrow:flex-col gap-2.5">
             <SalesCard {...figures} />
-            {figures.isWholeVenue && <ReceivedCard now={now} asked={asked} />}
+            <Balances page={balances} asked={asked} />
           </div>
-          {rows.length === 0 ? (
-            <NothingToShow asked={asked} period={period} isOfNow={false} />
-          ) : (
-            <Card className="max-h-98 shrink-0 overflow-hidden print:max-h-none print:overflow-visible print:border-0 print:shadow-none">
-              <ReportTable name={table.name} {...{ rows, told }} hrefOf={table.rowLink} />
-            </Card>
-          )}
-          {rows.length > 0 && <HouseSoldNote name={table.name} />}
-          <OverviewCharts {...figures} asked={asked} />
+          {upcoming.page && <UpcomingCard {...{ upcoming, told }} />}
         </Answer>
       )}
     </div>

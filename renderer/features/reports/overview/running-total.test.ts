@@ -35,10 +35,31 @@ it('accumulates a single day by hour, past midnight and up to now', () => {
     days: { from: '2027-01-01', until: '2027-01-01' },
     report: 'by-time',
     rows: [sold(0, 5), sold(23, 10)],
-    earlier: undefined,
+    earlier: { days: { from: '2026-01-02', until: '2026-01-02' }, rows: [sold(1, 3)] },
     target: [],
   })
   expect(points.slice(-6).map(({ value }) => value)).toEqual([0, 10, 15, 15, null, null])
+  expect(points.slice(-4).map(({ before }) => before)).toEqual([0, 3, undefined, undefined])
+})
+
+it('ends both lines today at their totals, even if the earlier period includes 29 February', () => {
+  const { points } = runningTotal({
+    ...common,
+    now: { day: '2029-03-01', hour: 12 },
+    days: { from: '2029-02-28', until: '2029-03-02' },
+    report: 'by-day',
+    rows: [sold('2029-03-01', 5)],
+    earlier: {
+      days: { from: '2028-02-28', until: '2028-03-01' },
+      rows: [sold('2028-02-29', 1), sold('2028-03-01', 2)],
+    },
+    target: [],
+  })
+  expect(points.map(({ value, before }) => [value, before])).toEqual([
+    [0, 0],
+    [5, 3],
+    [null, undefined],
+  ])
 })
 
 it('has no target if any month lacks one in this currency', () => {

@@ -22,9 +22,13 @@ interface RunningTotalSource {
   told: ValueFormatContext
 }
 
-/** Cumulative net sales, alongside the earlier period and the target. Each point links to the orders for its day or hour. */
+/**
+ * Cumulative net sales, alongside the earlier period and the target. Both sales lines stop at the present. Each point links
+ * to the orders for its day or hour.
+ */
 export function runningTotal(source: RunningTotalSource): Points {
-  const { report, rows, earlier, asked, told } = source
+  const { report, rows, earlier, told } = source
+  const { against: _against, ...asked } = source.asked
   const { at } = columnOf(report, 'net')
   const netOf = (rows: readonly ReportRow[] = []) => new Map(rows.map(row => [row[0], Number(row[at])]))
   const [sold, soldBefore] = [netOf(rows), netOf(earlier?.rows)]
@@ -34,10 +38,11 @@ export function runningTotal(source: RunningTotalSource): Points {
     const added = sold.get(step.key)
     sum += added ?? 0
     for (const key of step.keysBefore) sumBefore += soldBefore.get(key) ?? 0
+    const isToCome = step.isToCome && added === undefined
     return {
       label: step.label,
-      value: step.isToCome && added === undefined ? null : sum,
-      ...(step.keysBefore.length > 0 && { before: sumBefore }),
+      value: isToCome ? null : sum,
+      ...(earlier && !isToCome && { before: sumBefore }),
       ...(step.target !== undefined && { target: step.target }),
       ...(added !== undefined && {
         note: overviewText.running.added(exact(added)),
@@ -65,7 +70,7 @@ function daySteps({ days, earlier, target, now }: RunningTotalSource): RunningTo
   return eachDay(days).map((day, n) => ({
     key: day,
     // The last day absorbs the extra days of a longer month, so that both lines end at their totals.
-    keysBefore: before.slice(n, day === days.until ? undefined : n + 1),
+    keysBefore: before.slice(n, day === days.until || day === now.day ? undefined : n + 1),
     label: dayText(day),
     isToCome: day > now.day,
     target: target[n],
@@ -73,12 +78,12 @@ function daySteps({ days, earlier, target, now }: RunningTotalSource): RunningTo
   }))
 }
 
-const hourSteps = ({ days, earlier, target, now, told }: RunningTotalSource): RunningTotalStep[] =>
+const hourSteps = ({ days, target, now, told }: RunningTotalSource): RunningTotalStep[] =>
   Array.from({ length: 24 }, (_, hour) => hour)
     .sort((one, other) => placeInDay(one, told) - placeInDay(other, told))
     .map((hour, place) => ({
       key: hour,
-      keysBefore: earlier ? [hour] : [],
+      keysBefore: [hour],
       label: valueText(hour, 'hour', told),
       isToCome: days.until === now.day && place > placeInDay(now.hour, told),
       target: target[0],

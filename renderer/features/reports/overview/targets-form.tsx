@@ -36,7 +36,7 @@ export function TargetsButton(props: TargetsProps) {
       open={isOpen}
       onOpenChange={(open, { reason }) => reason !== 'outside-press' && setOpen(open)}
     >
-      <Popover.Trigger className="h-7 shrink-0 rounded-control border border-line-strong px-2.5 text-label hover:bg-hover print:hidden">
+      <Popover.Trigger className="h-6 shrink-0 text-accent hover:underline print:hidden">
         {text.set}
       </Popover.Trigger>
       <Popover.Portal>

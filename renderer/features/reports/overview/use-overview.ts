@@ -3,52 +3,51 @@ import type { ReportName } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
 import { overviewText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
-import { filterOf, type ReportSelection } from '../rules/asked'
-import { comparisonOf } from '../rules/compare'
-import { type Days, daysOf, lengthOf, monthOf, type ReportPeriod } from '../rules/days'
+import { filterOf, ofWholeVenue, type ReportSelection } from '../rules/asked'
+import { type Baseline, comparisonOf } from '../rules/compare'
+import { type Days, daysOf, lengthOf, monthOf, plusDays, type ReportPeriod } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
-import { nameOfComparison, nameOfPeriod } from '../rules/period-text'
-import { shownIn } from '../rules/shown'
+import { comparisonText, periodText } from '../rules/period-text'
 import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { runningTotal, stepsReportOf } from './running-total'
 import { runningTarget } from './targets'
 
-export const usual = '28-days'
+export const usual = 'week'
 export type OverviewFigures = ReturnType<typeof useOverview>
 
-/** For the current month, the axis runs to the last day to show the target. For `everything`, it starts at the first sale. */
+/**
+ * The axis runs to the end of the current week or month, except that a Monday is shown by hour. For `everything`, it
+ * starts at the first sale.
+ */
 function axisOf(period: ReportPeriod, today: string, firstSale = today): Days {
+  const days = daysOf(period, today)
   if (period === 'month') return monthOf(today)
-  return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)
+  if (period === 'week' && days.from < today) return { ...days, until: plusDays(days.from, 6) }
+  return period === 'everything' ? { from: firstSale, until: today } : days
 }
 
-/** Loads all the data for the overview. */
-export function useOverview(asked: ReportSelection) {
+/** Loads the period's sales, the earlier sales that they are compared with, and the venue's balances. */
+export function useOverview(asked: ReportSelection, baseline: Baseline) {
   const moment = useVenueMoment()
+  const { day: today } = moment
   const { period = usual } = asked
-  const filter = filterOf(asked, usual, moment.day)
-  const before = useMemo(() => comparisonOf(period, daysOf(period, moment.day), moment), [period, moment])
-  const table = shownIn('by-event', asked)
-  const report = stepsReportOf(axisOf(period, moment.day, filter.from))
-  const compared: ReportName[] = [...new Set(['overview', 'by-event-type', report, 'by-time'] as const)]
-  const lastDayOf = ({ until }: Days) => ({
-    names: ['by-time' as const],
-    filter: { ...filter, from: until, until },
-  })
+  const filter = filterOf(asked, usual, today)
+  const before = useMemo(() => comparisonOf(period, baseline, today), [period, baseline, today])
+  const report = stepsReportOf(axisOf(period, today, filter.from))
+  const names: ReportName[] = ['overview', report]
   const reading = useReports([
-    { names: [...compared, table.name, 'received'], filter },
-    { names: ['by-hour'], filter: { ...filter, ...daysOf('28-days', moment.day) } },
-    ...(before ? [{ names: compared, filter: { ...filter, ...before.days } }] : []),
-    ...(before?.upTo ? [lastDayOf(filter), lastDayOf(before.days)] : []),
+    { names, filter },
+    { names: ['advance', 'receivables'], filter: filterOf(ofWholeVenue(asked), usual, today) },
+    ...(before ? [{ names, filter: { ...filter, ...before.days, isUpToNow: before.isUpToNow } }] : []),
   ])
-  const [now, lately, earlier, lastDay, earlierLastDay] = reading.pages ?? []
+  const [now, balances, earlier] = reading.pages ?? []
   const told = useTelling(now?.currency)
   const { answer: targets, run: readTargets } = useRead(
     async () => (await terminal.reports.targets({})).months,
     now?.revision,
   )
-  // Targets and payments are venue-wide and cannot be split between productions.
+  // Targets are venue-wide and cannot be split between productions.
   const isWholeVenue = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
   const running = useMemo(() => {
     if (!now) return undefined
@@ -62,17 +61,18 @@ export function useOverview(asked: ReportSelection) {
       missingOn,
     }
   }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeVenue, filter.until])
-  const target = running?.targetMinor === undefined ? undefined : overviewText.target.name
-  const legend = before && { now: nameOfPeriod(period), before: nameOfComparison(before), target }
+  const legend = before &&
+    now && {
+      now: periodText(period, today),
+      before: comparisonText(before, now.at, told.timeZone),
+      target: running?.targetMinor === undefined ? undefined : overviewText.target.name,
+    }
   return {
     reading,
     now,
-    lately,
     earlier,
-    lastDays: { now: lastDay, earlier: earlierLastDay },
-    before,
+    balances,
     filter,
-    table,
     told,
     running,
     legend,

@@ -1,49 +1,64 @@
 import { expect, it } from 'vitest'
-import { changeOf, comparisonOf, soldFrom } from './compare'
-import { daysOf } from './days'
+import { changeOf, comparisonOf } from './compare'
 
-const venue = { businessDayStartsAt: '04:00' }
+const january = { from: '2026-01-01', until: '2026-01-31' }
 
-it('compares only the completed hours of a day in progress', () => {
-  const byTime = [
-    [17, 10, 10_000, 0, 0, 10_000, 10],
-    [18, 4, 4_000, 0, 0, 4_000, 4],
-    // A refund of 25.00.
-    [19, -2, 0, -2_500, 0, -2_500, 0],
-    // An hour after midnight belongs to the same business day, so it counts as later than 18:00.
-    [1, 3, 3_000, 0, 0, 3_000, 3],
-  ]
-  expect(soldFrom(byTime, 18, venue)).toEqual({ tickets: 7, grossMinor: 7_000, netMinor: 4_500 })
-  expect(soldFrom(byTime, 2, venue)).toEqual({ tickets: 0, grossMinor: 0, netMinor: 0 })
-})
-
-it('compares a month in progress up to the same hour, unless the previous month had no such day', () => {
-  const upTo = (day: string) => comparisonOf('month', daysOf('month', day), { day, hour: 10 })?.upTo?.hour
-  expect([upTo('2027-01-08'), upTo('2027-03-30')]).toEqual([10, undefined])
-})
-
-it('reports no percentage change from a zero baseline', () => {
-  expect(changeOf(112, 100)).toBeCloseTo(0.12)
-  expect(changeOf(112, 0)).toBeUndefined()
-})
-
-it('compares a finished period in full, and has no comparison for “everything”', () => {
-  const now = { day: '2026-11-20', hour: 18 }
-  const yesterday = { from: '2026-11-19', until: '2026-11-19' }
-  expect(comparisonOf('yesterday', yesterday, now)).toEqual({
-    days: { from: '2026-11-12', until: '2026-11-12' },
-  })
-  expect(comparisonOf('today', { from: now.day, until: now.day }, now)?.upTo).toEqual(now)
-  expect(comparisonOf('everything', { from: '2000-01-01', until: now.day }, now)).toBeUndefined()
+it.each([
+  ['today', '2026-11-20', '2025-11-21', '2025-11-21', true],
+  ['week', '2026-11-20', '2025-11-17', '2025-11-21', true],
+  ['last-week', '2026-11-23', '2025-11-17', '2025-11-23', false],
+  ['month', '2026-11-20', '2025-11-02', '2025-11-21', true],
+  // The turn of the year.
+  ['week', '2027-01-01', '2025-12-29', '2026-01-02', true],
+  ['year', '2027-01-01', '2026-01-02', '2026-01-02', true],
+  // 29 February is a Tuesday, and so are the days a year before and after it.
+  ['today', '2028-02-29', '2027-03-02', '2027-03-02', true],
+  ['today', '2029-02-27', '2028-02-29', '2028-02-29', true],
+  ['28-days', '2027-02-28', '2026-02-02', '2026-03-01', true],
+] as const)('compares %s on %s with the same weekdays last year', (period, today, from, until, isUpToNow) => {
+  expect(comparisonOf(period, 'last-year', today)).toEqual({ days: { from, until }, isUpToNow })
 })
 
 it.each([
-  ['last-month', '2026-12-30', '2026-10-01', '2026-10-31'],
-  [{ from: '2026-01-01', until: '2026-01-31' }, '2026-12-30', '2025-12-01', '2025-12-31'],
-  ['month', '2026-11-20', '2026-10-01', '2026-10-20'],
-  ['month', '2026-03-30', '2026-02-01', '2026-02-28'],
-  [{ from: '2026-01-01', until: '2026-03-31' }, '2026-12-30', '2025-10-01', '2025-12-31'],
-  ['last-year', '2026-12-30', '2024-01-01', '2024-12-31'],
-] as const)('compares %j on %s with the preceding months', (period, day, from, until) => {
-  expect(comparisonOf(period, daysOf(period, day), { day, hour: 12 })?.days).toEqual({ from, until })
+  ['last-month', '2028-03-05', '2027-02-01', '2027-02-28', false],
+  ['last-month', '2029-03-05', '2028-02-01', '2028-02-29', false],
+  ['month', '2028-02-29', '2027-02-01', '2027-02-28', false],
+  ['last-quarter', '2027-01-01', '2025-10-01', '2025-12-31', false],
+  ['last-year', '2027-01-01', '2025-01-01', '2025-12-31', false],
+  ['year', '2026-12-31', '2025-01-01', '2025-12-31', true],
+] as const)(
+  'compares the complete %s on %s with the same months last year',
+  (period, today, from, until, isUpToNow) => {
+    expect(comparisonOf(period, 'last-year', today)).toEqual({ days: { from, until }, isUpToNow })
+  },
+)
+
+it.each([
+  ['yesterday', '2026-11-20', '2026-11-12', '2026-11-12', false],
+  ['week', '2027-01-01', '2026-12-21', '2026-12-25', true],
+  ['month', '2027-01-08', '2026-12-01', '2026-12-08', true],
+  ['month', '2026-03-30', '2026-02-01', '2026-02-28', false],
+  ['quarter', '2027-02-10', '2026-10-01', '2026-11-10', true],
+  ['season', '2027-01-04', '2025-09-01', '2026-01-04', true],
+  ['year', '2028-02-29', '2027-01-01', '2027-02-28', false],
+  ['last-month', '2026-12-30', '2026-10-01', '2026-10-31', false],
+  [january, '2026-12-30', '2025-12-01', '2025-12-31', false],
+  [{ from: '2026-01-01', until: '2026-03-31' }, '2026-12-30', '2025-10-01', '2025-12-31', false],
+  ['last-year', '2026-12-30', '2024-01-01', '2024-12-31', false],
+] as const)('compares %j on %s with the previous period', (period, today, from, until, isUpToNow) => {
+  expect(comparisonOf(period, 'previous', today)).toEqual({ days: { from, until }, isUpToNow })
+})
+
+it('compares only the days up to today, and has no comparison for “everything”', () => {
+  expect(comparisonOf(january, 'last-year', '2026-01-02')).toEqual({
+    days: { from: '2025-01-02', until: '2025-01-03' },
+    isUpToNow: true,
+  })
+  expect(comparisonOf(january, 'last-year', '2025-12-31')).toBeUndefined()
+  expect(comparisonOf('everything', 'previous', '2026-11-20')).toBeUndefined()
+})
+
+it('reports no percentage change on the first day of sales, which has a zero baseline', () => {
+  expect(changeOf(112, 100)).toBeCloseTo(0.12)
+  expect(changeOf(112, 0)).toBeUndefined()
 })

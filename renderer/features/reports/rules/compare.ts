@@ -1,75 +1,47 @@
-import type { ReportPage } from '#shared/reports/contract'
-import {
-  type BusinessDaySettings,
-  type DayAndHour,
-  type Days,
-  daysBefore,
-  daysOf,
-  lengthOf,
-  monthsUntil,
-  placeInDay,
-  plusDays,
-  type ReportPeriod,
-  wholeMonthsIn,
-} from './days'
-import { columnOf, sumOf } from './table'
+import { lastDayOf } from '#shared/reports/months'
+import { type Days, daysBefore, daysOf, monthsIn, type ReportPeriod, wholeMonthsIn } from './days'
 
-/** The baseline period for a comparison. */
+/** What a period can be compared with. */
+export const baselines = ['last-year', 'previous'] as const
+export type Baseline = (typeof baselines)[number]
+
+/** The earlier days that a period is compared with. */
 export interface ComparisonPeriod {
   days: Days
-  /** The cut-off for comparing both periods, if the current period is still in progress. */
-  upTo: DayAndHour | undefined
-}
-
-/** @returns undefined for the period `everything`, which has nothing before it */
-export function comparisonOf(
-  period: ReportPeriod,
-  shown: Days,
-  now: DayAndHour,
-): ComparisonPeriod | undefined {
-  if (period === 'everything') return undefined
-  const isShort = shown.until === now.day && lengthOf(shown) <= 7
-  const days =
-    period === 'year' ? daysBefore(shown, 52) : (!isShort && monthsBefore(period, shown)) || daysBefore(shown)
-  // A shorter month may have no day that corresponds to today.
-  const isRunning = shown.until === now.day && lengthOf(days) === lengthOf(shown)
-  return { days, upTo: isRunning ? now : undefined }
+  /** The last day corresponds to today, so it counts only up to the current time of day. */
+  isUpToNow: boolean
 }
 
 /**
- * For a period of whole months, returns the same number of months just before it. For the current month, returns the same
- * days of last month.
+ * Days are compared with the same weekdays, because a Saturday sells more than a Monday. There are two exceptions.
+ * Complete months are compared with complete months, so that the earlier amount matches that month's own report. The
+ * period before the current month, quarter, season or year is the same part of the previous one.
+ * @returns undefined if there is nothing to compare: for `everything`, and for days that are still to come
  */
-function monthsBefore(period: ReportPeriod, shown: Days): Days | undefined {
-  const months = period !== '28-days' && wholeMonthsIn(shown)
-  if (months) return monthsUntil(shown.from, months, 1)
-  const before = daysOf('last-month', shown.from)
-  if (period !== 'month') return undefined
-  return { ...before, until: plusDays(before.from, Math.min(lengthOf(shown), lengthOf(before)) - 1) }
+export function comparisonOf(
+  period: ReportPeriod,
+  baseline: Baseline,
+  today: string,
+): ComparisonPeriod | undefined {
+  const { from, until } = daysOf(period, today)
+  if (period === 'everything' || from > today) return undefined
+  const isRunning = until >= today
+  const shown = { from, until: isRunning ? today : until }
+  const wholeMonths = period === '28-days' ? undefined : wholeMonthsIn(shown)
+  const months = baseline === 'last-year' ? wholeMonths && 12 : (monthsIn(period) ?? wholeMonths)
+  if (!months)
+    return { days: daysBefore(shown, baseline === 'last-year' ? 52 : undefined), isUpToNow: isRunning }
+  const end = lastDayOf(shown.until, -months)
+  const sameDate = `${end.slice(0, 8)}${today.slice(8)}`
+  // A shorter month may have no date that corresponds to today, and then counts in full.
+  const isUpToNow = isRunning && sameDate <= end
+  return {
+    days: { from: `${lastDayOf(from, -months).slice(0, 8)}01`, until: isUpToNow ? sameDate : end },
+    isUpToNow,
+  }
 }
 
 /** The relative change from `before` to `now`. Undefined unless `before` is positive. */
 export function changeOf(now: number, before: number): number | undefined {
   return before > 0 ? now / before - 1 : undefined
-}
-
-export interface SalesTotals {
-  tickets: number
-  grossMinor: number
-  netMinor: number
-}
-
-/**
- * The sales on a period's last day from the given hour onwards. A day in progress is compared with the same hours of an
- * earlier day. Compared with a whole day, every morning would look like a disaster.
- */
-export function soldFrom(
-  byTime: ReportPage['reports'][number]['rows'],
-  hour: number,
-  venue: Pick<BusinessDaySettings, 'businessDayStartsAt'>,
-): SalesTotals {
-  const { at } = columnOf('by-time', 'hour')
-  const since = byTime.filter(row => placeInDay(Number(row[at]), venue) >= placeInDay(hour, venue))
-  const later = (key: string) => sumOf(since, columnOf('by-time', key))
-  return { tickets: later('sold'), grossMinor: later('gross'), netMinor: later('net') }
 }

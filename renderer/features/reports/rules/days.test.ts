@@ -10,13 +10,27 @@ describe('a period', () => {
     ['today', today, today],
     ['yesterday', '2026-11-19', '2026-11-19'],
     ['week', '2026-11-16', today],
+    ['last-week', '2026-11-09', '2026-11-15'],
     ['28-days', '2026-10-24', today],
     ['month', '2026-11-01', today],
     ['last-month', '2026-10-01', '2026-10-31'],
+    ['quarter', '2026-10-01', today],
+    ['last-quarter', '2026-07-01', '2026-09-30'],
+    ['season', '2026-09-01', today],
     ['year', '2026-01-01', today],
     ['last-year', '2025-01-01', '2025-12-31'],
   ] as const)('%s runs from %s to %s', (period, from, until) => {
     expect(daysOf(period, today)).toEqual({ from, until })
+  })
+
+  it.each([
+    ['last-week', '2027-01-04', '2026-12-28', '2027-01-03'],
+    ['last-quarter', '2027-01-01', '2026-10-01', '2026-12-31'],
+    ['last-month', '2028-03-31', '2028-02-01', '2028-02-29'],
+    ['season', '2027-08-31', '2026-09-01', '2027-08-31'],
+    ['season', '2027-09-01', '2027-09-01', '2027-09-01'],
+  ] as const)('%s on %s runs from %s to %s', (period, day, from, until) => {
+    expect(daysOf(period, day)).toEqual({ from, until })
   })
 
   it('returns custom dates unchanged', () => {

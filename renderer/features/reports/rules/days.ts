@@ -12,9 +12,13 @@ export const namedPeriods = [
   'today',
   'yesterday',
   'week',
+  'last-week',
   '28-days',
   'month',
   'last-month',
+  'quarter',
+  'last-quarter',
+  'season',
   'year',
   'last-year',
   'everything',
@@ -66,21 +70,50 @@ export const lengthOf = ({ from, until }: Days) => (Date.parse(until) - Date.par
 /** 1 is Monday, 7 is Sunday. */
 export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7
 
+/** A venue has no setting for its season, so every season begins on the first day of this month. */
+const seasonStartsIn = 9
+/** The periods that consist of calendar months: how many, and the number of a month in which one begins. */
+const calendarPeriods = {
+  month: { months: 1, startsIn: 1 },
+  quarter: { months: 3, startsIn: 1 },
+  season: { months: 12, startsIn: seasonStartsIn },
+  year: { months: 12, startsIn: 1 },
+}
+
+/** The length in months of the current month, quarter, season or year. Undefined for any other period. */
+export const monthsIn = (period: ReportPeriod): number | undefined =>
+  Object.entries(calendarPeriods).find(([name]) => name === period)?.[1].months
+
 /** The days in a period, given that `today` is the current business day. */
 export function daysOf(period: ReportPeriod, today: string): Days {
   if (typeof period === 'object') return period
-  if (period === 'last-month') return daysOf('month', plusDays(daysOf('month', today).from, -1))
-  if (period === 'last-year') return daysOf('year', plusDays(daysOf('year', today).from, -1))
-  const from = {
-    today,
-    yesterday: plusDays(today, -1),
-    week: plusDays(today, 1 - weekdayOf(today)),
-    '28-days': plusDays(today, -27),
-    month: `${today.slice(0, 8)}01`,
-    year: `${today.slice(0, 4)}-01-01`,
-    everything: firstDay,
-  }[period]
-  return { from, until: period === 'yesterday' ? from : today }
+  const since = (from: string) => ({ from, until: today })
+  const previous = (current: NamedPeriod) => daysOf(current, plusDays(daysOf(current, today).from, -1))
+  switch (period) {
+    case 'today':
+      return since(today)
+    case 'week':
+      return since(plusDays(today, 1 - weekdayOf(today)))
+    case '28-days':
+      return since(plusDays(today, -27))
+    case 'everything':
+      return since(firstDay)
+    case 'yesterday':
+      return previous('today')
+    case 'last-week':
+      return previous('week')
+    case 'last-month':
+      return previous('month')
+    case 'last-quarter':
+      return previous('quarter')
+    case 'last-year':
+      return previous('year')
+    default: {
+      const { months, startsIn } = calendarPeriods[period]
+      const monthsOver = (Number(today.slice(5, 7)) - startsIn + 12) % months
+      return since(monthsUntil(today, monthsOver + 1).from)
+    }
+  }
 }
 
 /** An earlier period of the same length, on the same weekdays: a Friday is compared with a Friday. */

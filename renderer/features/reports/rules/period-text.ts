@@ -1,11 +1,11 @@
-import { dayAndYear } from '../../../ui/dates'
-import { overviewText, reportPeriodText } from '../../../ui/text/later'
+import { dayAndYear, timeOfDay } from '../../../ui/dates'
+import { reportPeriodText } from '../../../ui/text/later'
 import type { ComparisonPeriod } from './compare'
-import { type Days, daysOf, lengthOf, type ReportPeriod, wholeMonthsIn } from './days'
+import { type Days, daysOf, type ReportPeriod, wholeMonthsIn } from './days'
 import { dayText, monthsText } from './value-text'
 
 /** `Today`, `October 2026`, `Custom dates` */
-export function nameOfPeriod(period: ReportPeriod): string {
+function nameOfPeriod(period: ReportPeriod): string {
   if (typeof period !== 'object') return reportPeriodText.periods[period]
   return wholeMonthsIn(period) ? monthsText(period) : reportPeriodText.ownDays
 }
@@ -24,8 +24,10 @@ export function daysText({ from, until }: Days): string {
   return from === until ? dayText(from) : `${dayText(from)} – ${dayText(until)}`
 }
 
-/** `Fri 13 Nov`, or `All Fri 13 Nov` if the current day is still in progress, or a range of days. */
-export function nameOfComparison({ days, upTo }: ComparisonPeriod): string {
-  if (lengthOf(days) > 1) return daysText(days)
-  return upTo ? overviewText.cards.allOf(daysText(days)) : daysText(days)
+/**
+ * The days that a period is compared with: `Mon 17 Nov 2025 – Fri 21 Nov 2025, up to 12:59`.
+ * @param at when the figures were read
+ */
+export function comparisonText({ days, isUpToNow }: ComparisonPeriod, at: string, timeZone: string): string {
+  return isUpToNow ? reportPeriodText.upTo(daysText(days), timeOfDay(at, timeZone)) : daysText(days)
 }

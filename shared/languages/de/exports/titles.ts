@@ -290,6 +290,12 @@ export const reportTitles: Catalogue['exportText']['tables']['reports'] = {
     question: 'Wie viel war bis zu jedem Tag verkauft?',
     about: runAbout,
   },
+  upcoming: {
+    sheet: 'Nächste sechs Wochen',
+    question: 'Die nächsten sechs Wochen',
+    about:
+      'Vorstellungen, die noch nicht begonnen haben, mit allen bisherigen Verkäufen. Beträge enthalten Gebühren und Steuer.',
+  },
   'run-zones': {
     sheet: 'Preiszonen',
     question: 'Welcher Preis sollte sich ändern?',

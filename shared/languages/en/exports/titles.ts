@@ -286,6 +286,11 @@ export const reportTitles = {
     question: 'How much had this production sold by each day?',
     about: runAbout,
   },
+  upcoming: {
+    sheet: 'Next six weeks',
+    question: 'Next six weeks',
+    about: 'Performances that have not yet begun, with all their sales so far. Amounts include fees and tax.',
+  },
   'run-zones': {
     sheet: 'Zones',
     question: 'Which price should change?',

@@ -1,4 +1,4 @@
-import { count } from '../format'
+import { count, counted } from '../format'
 
 /** Text for the period that every report covers. */
 export const reportPeriodText = {
@@ -7,9 +7,13 @@ export const reportPeriodText = {
     today: 'Today',
     yesterday: 'Yesterday',
     week: 'This week',
+    'last-week': 'Last week',
     '28-days': 'Last 28 days',
     month: 'This month',
     'last-month': 'Last month',
+    quarter: 'This quarter',
+    'last-quarter': 'Last quarter',
+    season: 'This season',
     year: 'This year',
     'last-year': 'Last year',
     everything: 'Everything',
@@ -17,29 +21,44 @@ export const reportPeriodText = {
   ownDays: 'Custom dates',
   from: 'First day',
   until: 'Last day',
+  upTo: (days: string, time: string) => `${days}, up to ${time}`,
 }
 
 /** Text for the overview of the reports. */
 export const overviewText = {
+  comparison: 'Comparison',
+  baselines: { 'last-year': 'vs same period last year', previous: 'vs previous period' },
   figures: {
     label: 'Figures',
-    gross: 'Taken',
-    refunds: 'Given back',
-    net: 'Net sales',
-    due: (sum: string) => `${sum} more is due back`,
-    wasDue: (sum: string) => `${sum} less is due back`,
-    tickets: 'Tickets sold',
-    returned: (tickets: number) => `${count(tickets)} came back`,
-    orders: 'Orders',
-    reserved: 'Open reservations',
-    /** For an unfinished day, only the completed hours are compared. */
-    against: (days: string) => `Compared with ${days}`,
-    until: (hour: number) => `up to ${String(hour).padStart(2, '0')}:00 today`,
-    from: (value: string) => `from ${value}`,
-    ofTaken: (share: string) => `${share} of the amount taken`,
-    perTicket: (amount: string) => `${amount} per ticket`,
-    perOrder: (tickets: string) => `${tickets} tickets each`,
-    asOfNow: 'as of now',
+    against: (value: string) => `vs ${value}`,
+    due: (amount: string) => `${amount} more is due`,
+    wasDue: (amount: string) => `${amount} less is due`,
+    advance: 'Taken for all performances that are still to come',
+    receivables: 'Receivables',
+    overdue: (amount: string) => `${amount} overdue`,
+    noneOverdue: 'Nothing is overdue',
+    whoOwes: 'See who owes money',
+  },
+  upcoming: {
+    title: 'Next six weeks, weakest first',
+    none: 'There are no performances in the next six weeks.',
+    behind: (performances: number) =>
+      performances === 0 ? 'None behind' : `${counted(performances, 'performance')} behind`,
+    uncompared: (performances: number) => `${count(performances)} without a comparison`,
+    gap: (points: number) =>
+      points === 0 ? 'Level' : `${counted(Math.abs(points), 'point')} ${points < 0 ? 'behind' : 'ahead'}`,
+    gapMeaning: (points: number) =>
+      `The share sold, less the share that the corresponding performance of the earlier production had sold the same number of days ahead. A gap of ${points} percentage points or more is marked as behind.`,
+    /** These two are followed by the earlier production's name. */
+    earlier: (share: string) => `${share} for `,
+    tooEarly: 'Too early for ',
+    isFirst: 'No earlier production',
+    choose: 'Choose a production',
+    compare: (production: string) => `Compare ${production} with`,
+    against: 'Earlier production',
+    noComparison: 'No comparison',
+    remembered: 'Your choice applies to all its performances and is remembered on this computer.',
+    useProposed: 'Use the suggestion',
   },
   running: {
     title: 'Net sales, running total',
@@ -47,26 +66,14 @@ export const overviewText = {
   },
   target: {
     name: 'Target',
-    reached: (share: string, sum: string) => `${share} of the target of ${sum} for these days`,
+    reached: (share: string, sum: string) => `${share} of the ${sum} target`,
     missing: (month: string) => `No target for ${month}`,
     set: 'Set targets',
     title: (year: number) => `Targets for ${year}`,
-    about: 'Net sales of tickets, by the month of the sale. An empty month has no target.',
-    earlier: 'The year before',
-    later: 'The year after',
+    about: 'Net ticket sales by month of sale. Leave a month empty for no target.',
+    earlier: 'Previous year',
+    later: 'Next year',
     noAmount: 'Type an amount of zero or more, such as 25000.',
     save: 'Save',
-  },
-  received: {
-    about: 'Drawers and bank, for tickets and extras',
-    extras: 'Extras in this period',
-    refundsDonated: 'Refunds left as donations',
-    spent: (sum: string) =>
-      `Gift cards and vouchers, less the refunds onto them: ${sum}. That is no new money.`,
-  },
-  cards: {
-    types: 'Net sales by event type',
-    allOf: (day: string) => `All ${day}`,
-    hours: 'Tickets by hour, last 28 days',
   },
 }

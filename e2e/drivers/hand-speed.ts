@@ -28,7 +28,7 @@ export const pressTwice = (page: Page, key: string) => pressInOneGo(page, [key, 
 export const typeInOneGo = (page: Page, text: string) => pressInOneGo(page, [...text])
 
 /** Each press has its own timestamp, so a busy computer cannot introduce a pause between them. */
-async function pressInOneGo(page: Page, keys: readonly string[]): Promise<void> {
+export async function pressInOneGo(page: Page, keys: readonly string[]): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const begun = Date.now()
   for (const [n, key] of keys.entries())

@@ -29,6 +29,7 @@ test(
     const wanted = { name: 'Six', currency: 'EUR', eventIds, prices, isOnSale: true }
     await terminal.seasons.set({ operationId: newId(), packageId: 'six', wanted })
 
+    await counter.openEvent('Night Freight')
     const hand = countKeys(page)
     await hand.press('Control+s')
     await expect(page.getByRole('button', { name: /Six/ })).toBeVisible()
@@ -76,7 +77,8 @@ test(
     })
     await close()
 
-    await counter.openEvent('Night Freight')
+    // The counter is back on the performance that the cashier chose.
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Night Freight')
     await hand.press('F1', ...'50', 'Control+d', ...'20', 'Control+d')
     await expect(basket).toContainText(/Donation.*The change from €20.00.*€4.00/)
     await hand.press('F1')
@@ -102,6 +104,12 @@ test(
     await hand.press('F1', ...'20', 'Control+d', 'Control+ArrowDown', ...'Una', 'Enter')
     await hand.press('Control+ArrowUp')
     await expect(basket.getByRole('button', { name: /Una/ })).toContainText('; Donation')
+    await hand.press('Escape')
+
+    await hand.press('F1', ...'20', 'Enter')
+    await expect(lastSale).toContainText('€4.00')
+    await hand.press('Control+d')
+    await expect(page.getByRole('textbox', { name: /Donation/ })).toHaveValue('4.00')
     await hand.press('Escape')
 
     await hand.press(...'25', 'Control+d')

@@ -52,6 +52,12 @@ test('W holds a wheelchair space, and the companion sits beside it', async ({ co
   await counter.page.getByRole('button', { name: /^Best 2: / }).focus()
   await expect(counter.page.getByText('Companion seat alongside')).toBeVisible()
   await counter.empty()
+
+  // A party that already has standard seats moves, and does not grow.
+  for (const key of ['PageDown', 'F1', 'F7', 'Alt+w']) await counter.page.keyboard.press(key)
+  await expect(counter.basket).toContainText('Wheelchair space')
+  expect(await sitting(counter)).toEqual({ rows: 1, span: 2 })
+  await counter.empty()
 })
 
 test(

@@ -129,7 +129,8 @@ const seen: Record<
     await held(desk, 1)
   },
   async accessible(desk) {
-    await desk.press('Alt+w')
+    await desk.press('F1', 'Alt+w')
+    await expect(desk.counter.basket).toContainText('Wheelchair space')
     await held(desk, 2)
     await desk.counter.page.getByRole('button', { name: /^Best 2: / }).focus()
     await expect(desk.counter.page.getByText('Companion seat alongside')).toBeVisible()

@@ -114,3 +114,38 @@ test('the palette opens the Manage and Admin pages', async ({ till }) => {
   await page.getByRole('option', { name: /Users/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Users')
 })
+
+test('secondary shortcuts appear on hover, on focus and while Alt is held, and nothing moves', async ({
+  counter,
+}) => {
+  const { page, basket } = counter
+  await counter.openEvent('Night Freight')
+  await page.keyboard.press('F1')
+  const button = basket.getByRole('button', { name: 'Discount Alt V' })
+  const expectKey = (isShown: boolean) =>
+    expect(button.locator('kbd')).toHaveCSS('opacity', isShown ? '1' : '0')
+  await expectKey(false)
+  for (const key of ['F1', 'F9'])
+    await expect(page.locator(`[aria-keyshortcuts="${key}"] kbd`)).not.toHaveCSS('opacity', '0')
+  const box = await button.boundingBox()
+
+  await page.keyboard.down('Alt')
+  await expectKey(true)
+  expect(await button.boundingBox()).toEqual(box)
+  await page.keyboard.up('Alt')
+  await expectKey(false)
+
+  // After Alt+Tab, the window loses the focus and never sees the key being released.
+  await page.keyboard.down('Alt')
+  await page.evaluate(`dispatchEvent(new Event('blur'))`)
+  await expectKey(false)
+  await page.keyboard.up('Alt')
+
+  await button.hover()
+  await expectKey(true)
+  await page.mouse.move(0, 0)
+  await basket.getByRole('button', { name: /^Price/ }).focus()
+  await page.keyboard.press('Shift+Tab')
+  await expectKey(true)
+  await counter.empty()
+})

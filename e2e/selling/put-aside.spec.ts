@@ -1,3 +1,4 @@
+import { pressInOneGo } from '../drivers/hand-speed'
 import { expect, test } from '../fixtures'
 import { openCounter } from '../pages/counter-page'
 
@@ -33,7 +34,17 @@ test('a basket parked in one window is found by name and recalled at another til
   await expect(south.page).toHaveURL(/counter\/salt-road/)
   await expect(counter.basket).not.toContainText('parked')
   await south.page.keyboard.press('Alt+x')
-  await south.pay.click()
-  await south.orderNumber()
+
+  // The recalled basket keeps its performance while the cashier looks at another screen, even after a reload.
+  const heading = south.page.getByRole('heading', { level: 1 })
+  await south.page.reload()
+  await expect(south.basket.getByRole('timer')).toBeVisible()
+  for (const name of ['Orders', 'Counter']) await south.page.getByRole('link', { name, exact: true }).click()
+  await expect(heading).toHaveText('The Salt Road')
+  await expect(south.pay).toBeEnabled()
+  // The next customer's price key is pressed before the sale is confirmed.
+  await pressInOneGo(south.page, ['Enter', 'F1'])
+  await expect(heading).toHaveText('Night Freight')
+  await south.expectTotal('€16.00')
   await south.page.close()
 })

@@ -6,6 +6,7 @@ test('row 36: a concert and two standing tickets for another night make one bask
 }) => {
   const { page } = counter
   await counter.openEvent('The Salt Road')
+  await expect(page.getByRole('main').locator('header mark')).toBeVisible()
   // The cashier is faster than the screen: the key applies to the event that was open when it was pressed.
   await counter.eventRow('Night Freight').evaluate((row: HTMLElement) => {
     document.dispatchEvent(new KeyboardEvent('keydown', { key: 'F1', code: 'F1' }))
@@ -20,6 +21,9 @@ test('row 36: a concert and two standing tickets for another night make one bask
     /The Salt Road/,
     /Night Freight/,
   ])
+  // The Salt Road is on another day, and Night Freight is tonight.
+  await expect(counter.basket.locator('h3:has(mark)')).toHaveText([/The Salt Road/])
+  await expect(page.getByRole('main').locator('header mark')).toHaveCount(0)
   await counter.expectTotal('€54.00')
   await page.keyboard.press('Enter')
   const number = await counter.orderNumber()

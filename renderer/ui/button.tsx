@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { classes } from './classes'
-import { Kbd } from './kbd'
+import { Kbd, type KeyTip } from './kbd'
 import { Spinner } from './spinner'
 
 const kinds = {
@@ -28,6 +28,8 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> 
   icon?: ReactNode
   /** The keyboard shortcut, shown beside the label. */
   keys?: string | undefined
+  /** Shows the shortcut on this side, and only on hover, on focus or while Alt is held. */
+  keyTip?: KeyTip | undefined
   /** A request is pending. The button cannot be pressed again, and shows a busy indicator after 200 ms. */
   busy?: boolean
   children: ReactNode
@@ -35,7 +37,7 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> 
 
 /** A button with a text label. For an icon-only button, use `IconButton`. */
 export function Button({ kind = 'plain', size = 'medium', icon, keys, busy = false, ...props }: ButtonProps) {
-  const { className, children, disabled, type = 'button', ...rest } = props
+  const { className, children, disabled, keyTip, type = 'button', ...rest } = props
   return (
     <button
       {...rest}
@@ -47,12 +49,17 @@ export function Button({ kind = 'plain', size = 'medium', icon, keys, busy = fal
         'disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off',
         kinds[kind],
         sizes[size],
+        keyTip && 'relative',
         className,
       )}
     >
       {busy ? <Spinner /> : icon}
       {children}
-      {keys && <Kbd onFill={kind === 'primary'}>{keys}</Kbd>}
+      {keys && (
+        <Kbd onFill={kind === 'primary'} tip={keyTip}>
+          {keys}
+        </Kbd>
+      )}
     </button>
   )
 }

@@ -3,6 +3,12 @@ import type { ShiftMark } from '#shared/drawers/shift-mark'
 /** The path of the counter with an event selected. */
 export const counterPath = (eventId: string) => `/counter/${encodeURIComponent(eventId)}`
 
+/**
+ * The path of the counter with an event that one task needs, such as a season ticket's first date. When that customer has
+ * been served, the counter returns to the event that the cashier had chosen.
+ */
+export const counterTaskPath = (eventId: string) => `${counterPath(eventId)}/task`
+
 /** The path of a performance on the Front of house screen, or of one of its topics. */
 export const tonightPath = (eventId: string, topic?: string) =>
   `/tonight/${encodeURIComponent(eventId)}${topic ? `/${topic}` : ''}`

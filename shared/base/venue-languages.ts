@@ -29,6 +29,10 @@ export const allEnglish: VenueLanguages = { books: 'en', tickets: 'en', names: [
 export const languageFor = (use: 'books' | 'tickets', venue: VenueLanguages = allEnglish): Language =>
   knownLanguage(venue[use]) ?? 'en'
 
+/** Whether a venue uses a language besides that of its tickets, either for its receipts or to translate its own names. */
+export const hasSecondLanguage = ({ books, tickets, names }: VenueLanguages = allEnglish): boolean =>
+  books !== tickets || names.some(({ language }) => language !== tickets)
+
 /** Looks up a name in the venue's translations, ignoring case, and falls back to the name itself. */
 export function namesIn(language: Language, names: readonly OwnName[]): (name: string) => string {
   const words = new Map(

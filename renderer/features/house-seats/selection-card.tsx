@@ -17,7 +17,7 @@ import { FailureCallout } from '../../ui/failure-callout'
 import { Kbd } from '../../ui/kbd'
 import { KeyedButton } from '../../ui/keyed-button'
 import { NumberField, typedCount } from '../../ui/number-field'
-import { counterPath } from '../../ui/paths'
+import { counterTaskPath } from '../../ui/paths'
 import { basketText, mapText } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -133,7 +133,7 @@ export function SelectionCard({
     // Start the sale here, so that the counter keeps the zone of these seats.
     enterEvent(eventId)
     sellBlocked(...tickets)
-    navigate(counterPath(eventId))
+    navigate(counterTaskPath(eventId))
   }
 
   return (

@@ -21,9 +21,7 @@ import { type PlaceId, placeOf } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
 import { inCash } from '../../stores/terminal'
 import { sellingNow } from '../../stores/use-selling'
-import { confirmIfNeeded } from '../../ui/confirm-prompt'
 import { focusPlace } from '../../ui/focus-place'
-import { changeWarning } from '../../ui/odd-change'
 import { answersQuestion } from '../../ui/one-press'
 import { originOfLent } from '../../ui/order-origin'
 import { isStrayEnter } from '../../ui/stray-enter'
@@ -42,7 +40,6 @@ import { countNotice } from './keys/count-notice'
 import { typedCount } from './keys/typed-count'
 import { letGo } from './letting-go'
 import { retypedWith, ticketsToAdd } from './prices/parties'
-import { checkTerms } from './prices/terms-met'
 import { unblock } from './seat-map/blocked-seats'
 import { finder } from './seating/find-seats'
 import {
@@ -54,6 +51,7 @@ import {
   takeSeatAway,
 } from './seating/seat-keys'
 import { goesOnWithParts } from './tender/acts'
+import { canTender, confirmChange } from './tender/can-tender'
 import { typedNext, typedTender } from './tender/cash'
 
 /* The cashier's keyboard and pointer actions. Each reads the stores directly, so fast typing never acts on stale state. */
@@ -140,18 +138,21 @@ export function dropLine(): void {
 
 /**
  * Holds as many best-available seats in the chosen zone as the cashier typed. If no number was typed, finds other seats
- * for the party.
+ * for the party, which include a wheelchair space if `accessible` is 1.
  */
 export function bestSeats(accessible: 0 | 1): void {
   const choice = currentChoice()
   const { chosen } = choice ?? {}
   if (!choice || !chosen || !canChange()) return
-  const { typed } = useDesk.getState()
+  const { typed, group } = useDesk.getState()
   const first = priceFor(chosen.type)
   if (chosen.type.sells.by !== 'zones') return
   if (chosen.whyNot) refuseToSell(choice, chosen.type, chosen.whyNot)
+  // To add a wheelchair space to a party instead, the cashier types a quantity first.
+  else if (typed === '' && accessible > 0 && group?.accessible === 0 && groupSize() > 0)
+    moveGroup(choice, undefined, accessible)
   else if (typed === '' && accessible === 0 && groupSize() > 0) {
-    if (useDesk.getState().group?.ticketType === chosen.type.type) otherSeats(1)
+    if (group?.ticketType === chosen.type.type) otherSeats(1)
     else moveGroup(choice)
   } else if (typed === '' && accessible === 0 && exchangeNow()) bestInstead(choice, first.priceType)
   else {
@@ -282,20 +283,16 @@ export function confirm(): void {
 
 /** Sells the basket for cash. */
 export function payCash(tenderedMinor: number): void {
-  if (!canChange() || !checkTerms() || goesOnWithParts()) return
+  if (!canTender() || goesOnWithParts()) return
   const { totalMinor, currency = '' } = currentBill()
   const changeMinor = tenderedMinor - inCash(totalMinor, currency)
-  confirmIfNeeded(
-    changeWarning(changeMinor, currency),
-    () => {
-      if (exchangeNow()) return exchangeForCash(tenderedMinor)
-      // The total may have risen since the key press. If so, keep the typed amount so that the screen shows the
-      // shortfall.
-      useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
-      if (changeMinor >= 0) void payments.pay(tenderedMinor)
-    },
-    clearDigits,
-  )
+  confirmChange(changeMinor, currency, () => {
+    if (exchangeNow()) return exchangeForCash(tenderedMinor)
+    // The total may have risen since the key press. If so, keep the typed amount so that the screen shows the
+    // shortfall.
+    useDesk.setState({ typed: changeMinor >= 0 ? '' : amountText(tenderedMinor, currency) })
+    if (changeMinor >= 0) void payments.pay(tenderedMinor)
+  })
 }
 
 /** Retries a failed sale, with the same basket and the cash that the customer already handed over. */
@@ -343,6 +340,7 @@ export function remedy(offered: Remedy): void {
 }
 
 function sellAt({ totalMinor, tenderedMinor, currency }: Remedy & { does: 'sell-at' }) {
+  if (!canTender()) return
   const { typed } = useDesk.getState()
   const tender = typedTender(typed, totalMinor, currency)
   // Use the amount typed since the notice appeared, or fall back to the cash handed over earlier.

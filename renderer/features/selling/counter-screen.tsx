@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
-import { useLocation, useRoute } from 'wouter'
+import { navigate } from 'wouter/use-hash-location'
 import { Slot } from '../../declared/slot'
 import { resumeTill } from '../../sale/page-till'
-import { showInventory } from '../../stores/inventory'
+import { followAltKey } from '../../ui/kbd'
 import { loadedLater, Nothing } from '../../ui/loaded-later'
 import { counterPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
@@ -15,16 +15,11 @@ import { ExchangeStrip } from './exchange/parts'
 import { useBackToReservation } from './exchange/use-back-to-reservation'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
-import { enterEvent } from './seating/seat-keys'
 
 const DrawerLine = loadedLater('DrawerLine', () => import('./drawer/drawer-line'), Nothing)
 
 /** The cashier's main screen. The event's id is in the URL, so that it survives a reload. */
 export function CounterScreen() {
-  const [, params] = useRoute<{ eventId: string }>('/counter/:eventId')
-  const [, navigate] = useLocation()
-  const eventId = params?.eventId
-
   const rootRef = useRef<HTMLDivElement>(null)
   useCounterKeys()
   useEffect(() => {
@@ -33,14 +28,9 @@ export function CounterScreen() {
     return () => root?.removeEventListener('mousedown', leaveFocus)
   }, [])
   const open = (chosen: string) => navigate(counterPath(chosen), { replace: true })
-  useEventInFront(eventId, open)
-  // Both hooks navigate when an exchange ends, and this one must run last.
+  const eventId = useEventInFront()
   useBackToReservation()
-  useEffect(() => {
-    if (eventId === undefined) return
-    enterEvent(eventId)
-    showInventory(eventId)
-  }, [eventId])
+  useEffect(followAltKey, [])
   useEffect(resumeTill, [])
   useEffect(() => followTill(chooseUsual), [])
   useEffect(() => void finder(), [])

@@ -68,13 +68,13 @@ export const useDesk = create<DeskState>(() => clearDesk)
 export const clearDigits = (): void => useDesk.setState({ typed: '' })
 
 /** Clears the choices made for the previous event. */
-export function clearChoice(): void {
+export function clearChoice({ keepsNotice = false } = {}): void {
   const { typed, asking, isWalking } = useDesk.getState()
   // Tickets that are added to a reservation default to the reservation's zone.
   const { order, places } = exchangeInForce(useExchange.getState()) ?? {}
   const ticketType = places?.length === 0 ? order?.lines[0]?.ticketType : undefined
   useDesk.setState({ ...clearDesk, ticketType, typed, asking, isWalking })
-  notify(undefined)
+  if (!keepsNotice) notify(undefined)
 }
 
 const isDeclined = (sale: CurrentSale) => sale.step === 'device' && sale.is === 'declined'

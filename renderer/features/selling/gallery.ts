@@ -121,6 +121,11 @@ export const states: Record<string, GalleryState> = {
     keys: [...'99999', 'Enter'],
     shows: ({ commonText }) => commonText.doubt.yes,
   },
+  'counter/answer-first': {
+    ...seated,
+    keys: [...'99999', 'Enter', 'F9'],
+    shows: ({ counterText }) => counterText.keyNeeds.answer,
+  },
   'counter/why-not': { ...seated, keys: ['Alt+m'], shows: ({ counterText }) => counterText.keyNeeds.papers },
   'counter/another-price': { ...seated, keys: ['Alt+p'], shows: ({ basketText }) => basketText.price.ofAll },
   'counter/keys': { ...seated, keys: ['?'], shows: ({ appText }) => appText.keySheet.scanner },

@@ -10,7 +10,6 @@ import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText, basketText, paletteText } from '../../ui/text'
 import { CounterScreen } from './counter-screen'
-import { forgetEventInFront } from './events/use-event-in-front'
 import { keyOf } from './keys/keys'
 
 export const feature: Feature = {
@@ -73,6 +72,5 @@ export const feature: Feature = {
     { needs: 'cashier', follow: followAside },
     // The counter chooses which inventory to subscribe to. Unsubscribe when the session ends.
     { needs: 'cashier', follow: () => () => showInventory(undefined) },
-    { needs: 'cashier', follow: () => forgetEventInFront },
   ],
 }

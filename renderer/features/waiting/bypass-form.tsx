@@ -10,7 +10,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
 import { FormFoot } from '../../ui/form-foot'
-import { counterPath } from '../../ui/paths'
+import { counterTaskPath } from '../../ui/paths'
 import { approvalText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { laterText } from '../../ui/text/later'
@@ -31,7 +31,7 @@ export function BypassForm(props: { eventId: string; chosen: WaitingListRow | un
   const { state, busy, run } = useAction(async () => {
     const approval = await supervisor.approve(eventId)
     await terminal.waiting.bypass({ eventId, operationId, takeFrom, approval })
-    navigate(counterPath(eventId))
+    navigate(counterTaskPath(eventId))
   })
   const { problems, submit } = useChecked(
     () => (supervisor.missing ? { witness: approvalText.missing[supervisor.missing] } : {}),

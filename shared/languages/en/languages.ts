@@ -6,7 +6,7 @@ export const languagesText = {
   title: 'Languages',
   books: 'Receipts, invoices and exports',
   tickets: 'Tickets',
-  hint: 'Each user chooses their own screen language. At the counter, press Alt+Y to change the language of a customer’s tickets.',
+  hint: 'Each user chooses their own screen language. If you use two languages here, cashiers can press Alt+Y to change the language of a customer’s tickets.',
   names: (language: string) => `Your translations: ${language}`,
   namesHint: 'One per line, such as Stalls = Parkett',
   wrongLine: (line: number) =>

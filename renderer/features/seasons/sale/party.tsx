@@ -15,7 +15,7 @@ import { CheckBox } from '../../../ui/check-box'
 import { shortDay } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Kbd } from '../../../ui/kbd'
-import { counterPath } from '../../../ui/paths'
+import { counterTaskPath } from '../../../ui/paths'
 import { Select } from '../../../ui/select'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
@@ -65,7 +65,7 @@ export function Party({
     if (!eventId) return
     // Clear any earlier notice. Otherwise, pressing Enter to pay would accept the notice's offer instead.
     notify(undefined)
-    navigate(counterPath(wished.map?.eventId ?? eventId))
+    navigate(counterTaskPath(wished.map?.eventId ?? eventId))
     // Renewals are linked to the buyer, so ask who the buyer is.
     if (!useTill.getState().buyer) toggleTool('buyer')
   })

@@ -16,7 +16,7 @@ export function AtDevice({ payment }: { payment: DevicePayment }) {
       </h2>
       {billOf({ lines, currency }, []).groups.map(group => (
         <div key={group.eventId}>
-          <EventHeading name={named(group.eventName)} start={group.eventStart} />
+          <EventHeading {...group} />
           <ul className="grid gap-1 px-4 py-2 text-ink-soft">
             {group.lines.map(line => (
               <li key={inWords(line)} className="truncate">

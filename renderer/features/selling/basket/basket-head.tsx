@@ -89,6 +89,7 @@ function ExtendButton({ isUrgent }: { isUrgent: boolean }) {
       size="small"
       kind={isUrgent ? 'danger' : 'plain'}
       keys={keyOf('extend')}
+      keyTip={isUrgent ? undefined : 'below'}
       busy={busy}
       disabled={!isOpen}
       onClick={() => void run()}

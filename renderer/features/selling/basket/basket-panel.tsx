@@ -26,8 +26,8 @@ import {
   StoppedStrip,
 } from '../exchange/parts'
 import { keepChange } from '../goods/acts'
+import { DonationButton } from '../goods/donation-button'
 import { GoodsButton } from '../goods/goods-button'
-import { KeepChangeButton } from '../goods/keep-change-button'
 import { keyOf } from '../keys/keys'
 import { papersOf } from '../paper/documents'
 import { LeftOrderStrips } from '../paper/left-orders'
@@ -144,10 +144,10 @@ export function BasketPanel() {
           <>
             <BillLines bill={bill} />
             {!exchange && !tool && sale.step === 'open' && (
-              <>
+              <div className="grid justify-items-start gap-1 px-2.5 py-1">
                 <GoodsButton />
-                <KeepChangeButton bill={bill} />
-              </>
+                {bill.ticketCount === 0 && <DonationButton />}
+              </div>
             )}
           </>
         ) : sale.step === 'device' || sale.step === 'settling' ? (
@@ -200,10 +200,16 @@ function MoreToSell() {
   if (!useTerminal(state => state.welcome?.goods?.takesDonations)) return null
   return (
     <div className="grid justify-items-center gap-1.5 low:hidden">
-      <Button kind="quiet" size="small" keys={keyOf('season')} onClick={() => navigate(seasonTicketPath)}>
+      <Button
+        kind="quiet"
+        size="small"
+        keys={keyOf('season')}
+        keyTip="right"
+        onClick={() => navigate(seasonTicketPath)}
+      >
         {counterText.commands.season}
       </Button>
-      <Button kind="quiet" size="small" keys={keyOf('donation')} onClick={keepChange}>
+      <Button kind="quiet" size="small" keys={keyOf('donation')} keyTip="right" onClick={keepChange}>
         {basketText.goods.donation}
       </Button>
     </div>

@@ -78,7 +78,7 @@ function GoodsLines({ bill: { goods, totalMinor, currency = '' } }: { bill: Bill
 function TicketLines({ bill }: { bill: Bill }) {
   return bill.groups.map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
-      <EventHeading name={named(eventName)} start={eventStart} />
+      <EventHeading {...{ eventId, eventName, eventStart }} />
       <ul className="divide-y divide-line">
         {foldedLines(lines).map(line => {
           const currency = bill.currency ?? ''

@@ -1,18 +1,26 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 import { basketText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
-import { keyOf } from '../keys/keys'
+import { closesForm, keyOf } from '../keys/keys'
 
-/** These commands close the open form. */
-const leaving = [
-  ...(['card', 'split', 'gift', 'reserve', 'invoice'] as const),
-  ...(['donation', 'goods', 'season', 'voucher', 'reprice', 'putAside', 'houseSeats'] as const),
-]
+/** The warning of each form that has unsubmitted input. */
+const warnings = new Set<() => void>()
+
+/** Asks the cashier to apply or discard a form's input first. @returns whether any form has input */
+export function remindOfTyped(): boolean {
+  for (const warn of warnings) warn()
+  return warnings.size > 0
+}
 
 /** Blocks the keys and nearby buttons that would discard a form's unsubmitted input, and shows a warning instead. */
 export function KeepsTyped({ form }: { form: RefObject<HTMLElement | null> }) {
   const [isWarned, setWarned] = useState(false)
-  const root = useOwnKeys(Object.fromEntries(leaving.map(does => [keyOf(does), () => setWarned(true)])))
+  const root = useOwnKeys(Object.fromEntries(closesForm.map(does => [keyOf(does), remindOfTyped])))
+  useLayoutEffect(() => {
+    const warn = () => setWarned(true)
+    warnings.add(warn)
+    return () => void warnings.delete(warn)
+  }, [])
   useEffect(() => {
     root.current = form.current
     function stop(event: MouseEvent) {

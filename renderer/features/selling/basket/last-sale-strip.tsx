@@ -99,13 +99,13 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
           onClick={() => correctCash(orderId)}
           aria-keyshortcuts={keyOf('lastOrder')}
           className={classes(
-            '-mx-1.5 flex min-h-11 items-center gap-1.5 rounded-control px-1.5 hover:bg-hover',
+            '-mx-1.5 relative flex min-h-11 items-center gap-1.5 rounded-control px-1.5 hover:bg-hover',
             sumLook,
           )}
         >
           {sum}
           <Pencil size={12} aria-hidden />
-          {isLarge && <Kbd>{keyOf('lastOrder')}</Kbd>}
+          <Kbd tip="below">{keyOf('lastOrder')}</Kbd>
         </button>
       ) : (
         <p className={sumLook}>{sum}</p>
@@ -114,7 +114,8 @@ export function LastSaleStrip({ sale, hasNext }: { sale: LastSale; hasNext: bool
         <Button
           kind="quiet"
           size="touch-tight"
-          keys={hasChange && !isLarge ? undefined : keyOf('undo')}
+          keys={keyOf('undo')}
+          keyTip="below"
           // Ignore the second click of a double click on the basket's bin icon, because that click lands on this button.
           onClick={({ detail }) => detail < 2 && undoing.ask()}
         >

@@ -56,7 +56,7 @@ export function LineForm(props: {
           </Button>
         </span>
       </label>
-      {text.trim() !== '' && !problem && !busy && <KeepsTyped form={root} />}
+      {text.trim() !== '' && !busy && <KeepsTyped form={root} />}
       <div className="flex items-center justify-between gap-2">
         {problem ? (
           <p role="alert" className="line-clamp-3 text-danger text-meta [overflow-wrap:anywhere]">

@@ -7,7 +7,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { performanceName, timeOfDay } from '../../../ui/dates'
 import { useHelpTopic } from '../../../ui/help-topic'
-import { counterPath } from '../../../ui/paths'
+import { counterTaskPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
@@ -23,7 +23,7 @@ export function RecallList() {
   const list = useRef<HTMLUListElement>(null)
   const { state, busy, run } = useFormAction(async (from: { terminalId: string; basketId: string }) => {
     const first = (await basketActs.recall(from))?.lines[0]
-    if (first) navigate(counterPath(first.eventId), { replace: true })
+    if (first) navigate(counterTaskPath(first.eventId), { replace: true })
     closeTool()
   })
   const walk = (by: 1 | -1) => {

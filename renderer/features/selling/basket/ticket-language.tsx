@@ -1,5 +1,5 @@
 import { knownLanguage, languageNames, languages } from '#shared/base/language'
-import { languageFor } from '#shared/base/venue-languages'
+import { hasSecondLanguage, languageFor } from '#shared/base/venue-languages'
 import { useTill } from '../../../sale/page-till'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -7,6 +7,10 @@ import { classes } from '../../../ui/classes'
 import { useIsAnswerKey } from '../../../ui/confirm-prompt'
 import { languagesText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
+
+/** Whether the basket offers a choice of language. A language taken from the customer's profile can always be changed. */
+export const offersLanguage = (): boolean =>
+  useTill.getState().language !== undefined || hasSecondLanguage(useTerminal.getState().welcome?.languages)
 
 /** Switches this customer's tickets to the next language. The venue's default is restored for the next customer. */
 export function nextTicketLanguage(): void {
@@ -24,11 +28,15 @@ export function takeLanguageOf(preferred: string | undefined): void {
 }
 
 export function TicketLanguage() {
-  const usual = useTerminal(state => languageFor('tickets', state.welcome?.languages))
+  const usual = languageFor(
+    'tickets',
+    useTerminal(state => state.welcome?.languages),
+  )
   const chosen = useTill(state => state.language)
   const name = languageNames[chosen ?? usual]
   const keys = keyOf('ticketLanguage')
   const isKeyTaken = useIsAnswerKey(keys)
+  if (!offersLanguage()) return null
   return (
     <span className="ml-auto flex shrink-0" title={languagesText.ofTickets(name)}>
       {/* Do not take the focus, so that Enter still completes the sale. */}
@@ -36,6 +44,7 @@ export function TicketLanguage() {
         kind="quiet"
         size="tight"
         {...(!isKeyTaken && { keys })}
+        keyTip="left"
         onMouseDown={event => event.preventDefault()}
         onClick={nextTicketLanguage}
       >

@@ -6,6 +6,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { basketText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
+import { DonationButton } from '../goods/donation-button'
 import { keyOf } from '../keys/keys'
 import { toggleTool } from './basket-tool'
 
@@ -48,15 +49,34 @@ export function BasketTools({ currency }: { currency: string }) {
       )}
       <fieldset aria-label={basketText.tools} className="flex justify-between px-1">
         {!isExchanging && (
-          <Button kind="quiet" size="tight" keys={keyOf('voucher')} onClick={() => toggleTool('voucher')}>
+          <Button
+            kind="quiet"
+            size="tight"
+            keys={keyOf('voucher')}
+            keyTip="below"
+            onClick={() => toggleTool('voucher')}
+          >
             {basketText.voucher}
           </Button>
         )}
-        <Button kind="quiet" size="tight" keys={keyOf('reprice')} onClick={() => toggleTool('price')}>
+        <Button
+          kind="quiet"
+          size="tight"
+          keys={keyOf('reprice')}
+          keyTip="below"
+          onClick={() => toggleTool('price')}
+        >
           {basketText.price.tool}
         </Button>
+        {!isExchanging && <DonationButton />}
         {!isExchanging && (
-          <Button kind="quiet" size="tight" keys={keyOf('putAside')} onClick={() => toggleTool('aside')}>
+          <Button
+            kind="quiet"
+            size="tight"
+            keys={keyOf('putAside')}
+            keyTip="below"
+            onClick={() => toggleTool('aside')}
+          >
             {basketText.putAside}
           </Button>
         )}
@@ -74,6 +94,7 @@ export function RecallButton() {
       size="touch"
       icon={<ArchiveRestore size={16} aria-hidden />}
       keys={keyOf('recall')}
+      keyTip="right"
       onClick={() => toggleTool('recall')}
     >
       {basketText.waiting(waiting)}

@@ -66,6 +66,7 @@ export function DrawerLine() {
         kind="quiet"
         size="tight"
         keys={keyOf('tray')}
+        keyTip={lacksOne ? undefined : 'left'}
         onClick={() => inTurn(() => carryOut({ does: 'tray', key: '', at: 0 }))}
       >
         {drawerText.acts[shift ? 'takeOut' : isOut ? 'putIn' : 'open']}

@@ -22,13 +22,11 @@ export function BestSeats({ choice }: { choice: EventSelection<InventoryFacts> }
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
       <Popover.Trigger
         disabled={!canSell || !saleIsOpen || choice.chosen.whyNot !== undefined}
-        className="absolute top-full right-3 z-5 narrow:static inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-2 text-label enabled:hover:bg-hover disabled:text-ink-off"
+        className="absolute top-full right-3 z-5 narrow:relative narrow:top-0 narrow:right-0 inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-2 text-label enabled:hover:bg-hover disabled:text-ink-off"
       >
         <Armchair size={15} aria-hidden />
         <span className="narrow:sr-only">{counterText.bestSeats}</span>
-        <span className="narrow:hidden">
-          <Kbd>{keyOf('best')}</Kbd>
-        </span>
+        <Kbd tip="below">{keyOf('best')}</Kbd>
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Positioner side="bottom" align="end" sideOffset={6} className="z-20">

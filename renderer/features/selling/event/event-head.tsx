@@ -10,6 +10,7 @@ import { LiveText } from '../../../ui/live-text'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { leftCounter, placesIn } from './area-counts'
+import { PerformanceDate } from './performance-date'
 
 const minuteMs = 60_000
 
@@ -23,21 +24,21 @@ export function EventHead({ inventory: { event, ticketTypes } }: { inventory: In
     const count = leftCounter(plan, ticketTypes)
     return () => counterText.left(count(areasNow()))
   }, [plan, ticketTypes])
-  // The time comes first because the end of the line may be truncated.
   const about = [
-    dayAndTime(event.start, now, timeZone),
     event.end && counterText.until(dayAndTime(event.end, now, timeZone)),
     event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),
     named(event.location),
     event.presenter,
-    event.description,
   ]
   return (
     <header className="flex h-15 low:h-12 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
-      <div className="min-w-0 grow">
+      <div className="min-w-0 grow" title={event.description}>
         <h1 className="truncate text-title">{named(event.name)}</h1>
-        <p className="truncate text-ink-faint text-meta" title={event.description}>
-          {about.filter(Boolean).join(' · ')}
+        <p className="flex items-center gap-2 text-label">
+          <PerformanceDate start={event.start} end={event.end} />{' '}
+          <span className="truncate font-normal text-ink-faint text-meta">
+            {about.filter(Boolean).join(' · ')}
+          </span>
         </p>
       </div>
       <div className="shrink-0 text-right">

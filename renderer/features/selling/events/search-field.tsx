@@ -61,7 +61,7 @@ export function SearchField({ text, onText, listId, activeId, ...on }: SearchFie
         className="peer h-8 w-full rounded-control border border-line-control bg-surface pr-9 pl-8.5 placeholder:text-ink-faint hover:border-ink-faint focus-visible:outline-offset-0"
       />
       {text === '' ? (
-        <span className="-translate-y-1/2 pointer-events-none absolute top-1/2 right-1.5 peer-focus:hidden">
+        <span className="key-tip -translate-y-1/2 pointer-events-none absolute top-1/2 right-1.5 peer-focus:hidden">
           <Kbd>{counterText.keys.slash}</Kbd>
         </span>
       ) : (

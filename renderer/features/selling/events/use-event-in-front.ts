@@ -1,58 +1,99 @@
-import { useEffect, useEffectEvent } from 'react'
+import { useEffect } from 'react'
+import { useRoute } from 'wouter'
+import { navigate } from 'wouter/use-hash-location'
 import { exchangeInForce } from '../../../sale/exchange/exchange-store'
-import { useExchange } from '../../../sale/page-till'
+import { currentBill, useExchange, useTill } from '../../../sale/page-till'
+import { isTillInUse } from '../../../sale/till-store'
+import { useBaskets } from '../../../stores/baskets'
 import { useEvents } from '../../../stores/events'
+import { showInventory } from '../../../stores/inventory'
+import { useSession } from '../../../stores/session'
+import { counterPath, counterTaskPath } from '../../../ui/paths'
+import { exchangeNow } from '../exchange'
+import { enterEvent } from '../seating/seat-keys'
 import { eventInFront } from './event-in-front'
 
-/**
- * Opens an event if the URL does not specify one, so that the price keys work immediately. It picks the event that the
- * counter showed last, or else the next event on sale. A deferred exchange opens its own event.
+/*
+ * The counter shows either the event that the cashier chose (`counterPath`) or one that a task needs (`counterTaskPath`).
+ * Only the first is remembered, so no task can leave the next customer with the wrong performance.
  */
-export function useEventInFront(eventId: string | undefined, onOpen: (eventId: string) => void): void {
+
+const chosenKey = 'ticketcd.chosen-event'
+
+/** The event of a task that was unfinished when the cashier left the counter. */
+let unfinished: string | undefined
+
+/** Shows the event in the URL, or opens one if there is none, so that the price keys work immediately. @returns its id */
+export function useEventInFront(): string | undefined {
+  const [, params] = useRoute<{ eventId: string; task?: string }>('/counter/:eventId/:task?')
+  const { eventId, task } = params ?? {}
   const known = useEvents(state => state.known)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once an address, not again when the list changes
   useEffect(() => {
-    const isExchanging = useExchange.getState().exchange !== undefined
-    shownLast = eventId ?? shownLast
-    if (eventId !== undefined && !isExchanging) beforeExchange = undefined
-    if (eventId !== undefined || !known) return
-    const inFront = (isExchanging ? undefined : ifKnown(beforeExchange)) ?? before() ?? next()
-    if (inFront !== undefined) onOpen(inFront)
+    if (eventId === undefined) return
+    // The notice may say how the task ended, for example that cash must be returned.
+    enterEvent(eventId, { keepsNotice: history.state?.isAfterTask === true })
+    showInventory(eventId)
+  }, [eventId])
+  useEffect(() => {
+    const inFront = eventId === undefined && known && (unfinished ?? usualEvent())
+    if (inFront) open((unfinished ? counterTaskPath : counterPath)(inFront))
   }, [eventId, known])
-  const open = useEffectEvent((wanted: string | undefined) => {
-    if (wanted && wanted !== eventId && ifKnown(wanted)) onOpen(wanted)
-  })
+  useEffect(() => {
+    if (eventId === undefined) return
+    if (!task) {
+      // Any event that is opened during an exchange is for that exchange.
+      if (exchangeNow()) open(counterTaskPath(eventId))
+      else sessionStorage.setItem(chosenKey, eventId)
+    }
+    return () => {
+      unfinished = task && isServing ? eventId : undefined
+    }
+  }, [eventId, task])
+  // An exchange that had to wait for the previous customer opens its own event.
   useEffect(
     () =>
-      useExchange.subscribe((now, was) => {
-        const [taken, left] = [exchangeInForce(now), exchangeInForce(was)]
-        if (taken && !left) open((taken.places[0] ?? taken.order?.lines[0])?.eventId)
-        if (left && !now.exchange) open(beforeExchange)
+      useExchange.subscribe((now, before) => {
+        const begun = exchangeInForce(before) ? undefined : exchangeInForce(now)
+        const wanted = ifKnown((begun?.places[0] ?? begun?.order?.lines[0])?.eventId)
+        if (wanted) open(counterTaskPath(wanted))
       }),
     [],
   )
+  return eventId
 }
 
-/** An exchange can open other performances, and the next customer must not be sold a ticket for one of them by mistake. */
-let beforeExchange: string | undefined
-useExchange.subscribe((now, was) => {
-  if (now.exchange && !was.exchange) beforeExchange ??= before()
-})
+// After signing out, the next cashier starts with the next event on sale.
+useSession.subscribe(({ status }) => status === 'signed-out' && sessionStorage.removeItem(chosenKey))
 
-/** Other screens also load inventories, so the one currently loaded may not be the counter's. */
-let shownLast: string | undefined
-const before = () => ifKnown(shownLast)
+const open = (path: string, state?: object) => navigate(path, { replace: true, state })
 
-/** Forgets the last event shown, so that the next cashier starts with the next event on sale. */
-export function forgetEventInFront(): void {
-  shownLast = undefined
-}
-
-const ifKnown = (eventId: string | undefined) =>
+const ifKnown = (eventId: string | null | undefined) =>
   eventId && useEvents.getState().byId.has(eventId) ? eventId : undefined
 
-function next(): string | undefined {
+/** The event that the cashier chose or, failing that, the next one on sale. */
+function usualEvent(): string | undefined {
   const { ids, byId } = useEvents.getState()
   const events = ids.flatMap(id => byId.get(id) ?? [])
-  return eventInFront(events, Date.now())?.eventId
+  return ifKnown(sessionStorage.getItem(chosenKey)) ?? eventInFront(events, Date.now())?.eventId
+}
+
+/** True from a customer's first item until the till is free again. A hold that is refused does not count. */
+let isServing = false
+
+function followCustomer() {
+  const till = useTill.getState()
+  const wasServing = isServing
+  const hasItems = wasServing ? isTillInUse(till) : currentBill().itemCount > 0
+  isServing = hasItems || till.sale.step !== 'open' || exchangeNow() !== undefined
+  if (wasServing && !isServing) endTask()
+}
+for (const store of [useTill, useExchange, useBaskets]) store.subscribe(followCustomer)
+
+function endTask() {
+  unfinished = undefined
+  const usual = /^#\/counter\/.+\/task$/.test(location.hash) && usualEvent()
+  if (!usual) return
+  // Do not wait for the next render, because price keys may already be queued for the next customer.
+  showInventory(usual)
+  open(counterPath(usual), { isAfterTask: true })
 }

@@ -12,7 +12,7 @@ import { keysWaitFor } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText } from '../../../ui/text'
 import { clearDigits } from '../desk'
-import { checkTerms } from '../prices/terms-met'
+import { canTender } from '../tender/can-tender'
 
 /** The exchange currently in progress at this counter. */
 export const exchangeNow = (): ExchangeInProgress | undefined => exchangeInForce(useExchange.getState())
@@ -37,7 +37,7 @@ function isMeant(again: () => void): boolean {
 /** Completes the exchange with the given payments or refund method. */
 export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure = false): void {
   const exchange = exchangeNow()
-  if (!exchange || currentBill().ticketCount === 0 || !checkTerms()) return
+  if (!exchange || currentBill().ticketCount === 0 || !canTender()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
   clearDigits()
   const settled = exchanging.settle({ payments: [], ...settlement })

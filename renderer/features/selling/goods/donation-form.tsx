@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import { basketText } from '../../../ui/text'
+import { currentBill, useTill } from '../../../sale/page-till'
+import { amountText, basketText } from '../../../ui/text'
 import { LineForm } from '../basket/line-form'
 import { clearDigits, useDesk } from '../desk'
 import { donate } from './acts'
@@ -13,10 +14,13 @@ export function DonationForm({ currency }: { currency: string }) {
   // If the typed amount leaves no change, it could be either the cash or the donation, so let the cashier decide.
   const [dropped] = useState(() => useDesk.getState().typed)
   useEffect(clearDigits, [])
+  // The customer may say "keep the change" only after the sale is complete.
+  const changeMinor = currentBill().itemCount === 0 && !dropped && useTill.getState().lastSale?.changeMinor
   return (
     <LineForm
       label={text.donation}
-      hint={dropped ? text.noChange(dropped) : text.donationHint}
+      hint={dropped ? text.noChange(dropped) : changeMinor ? text.lastChange : text.donationHint}
+      suggested={changeMinor ? amountText(changeMinor, currency) : undefined}
       action={text.add}
       busy={false}
       problem={isWrong ? text.noDonation : undefined}

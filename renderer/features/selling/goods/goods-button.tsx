@@ -12,9 +12,9 @@ export function GoodsButton() {
     <Button
       kind="quiet"
       size="tight"
-      className="mx-2.5 my-1"
       icon={<Gift size={16} aria-hidden />}
       keys={keyOf('goods')}
+      keyTip="right"
       onClick={() => toggleTool('goods')}
     >
       {basketText.goods.title}

@@ -55,7 +55,7 @@ function Choice({ onSale, onGift }: { onSale: GoodsOnSale | undefined; onGift():
       </header>
       {onSale?.isRaised ? (
         <ul className="overflow-y-auto">
-          <Offer keyName={keyOf('gift')} name={`${text.gift}…`} onPress={onGift} />
+          <Offer keyName={keyOf('gift')} name={`${text.sellGift}…`} onPress={onGift} />
           {onSale.takesDonations && (
             <Offer
               keyName={keyOf('donation')}

@@ -27,9 +27,9 @@ import {
 import { extendBasket } from '../basket/basket-head'
 import { toggleTool } from '../basket/basket-tool'
 import { correctCash } from '../basket/correcting'
-import { nextTicketLanguage } from '../basket/ticket-language'
+import { nextTicketLanguage, offersLanguage } from '../basket/ticket-language'
 import { currentChoice } from '../choice'
-import { clearDigits, useDesk } from '../desk'
+import { useDesk } from '../desk'
 import { toggleQuestion, trayInOrOut } from '../drawer/acts'
 import { openWaitingList } from '../event/waiting-list'
 import { nextPerformance } from '../events/next-performance'
@@ -45,11 +45,13 @@ import { zoomMap } from '../seat-map/current-map'
 import { seatMapId } from '../seat-map/seat-map'
 import { otherSeats } from '../seating/seat-keys'
 import { openPanel, payByCard } from '../tender/acts'
+import { remindOfInput } from '../tender/can-tender'
 import { useTender } from '../tender/tender-store'
 import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
-import { type KeyCommand, rowOf } from './keys'
-import { type ExplainedNeed, isSaid, unmetOf } from './needs'
+import { closesForm, type KeyCommand, rowOf } from './keys'
+import { isSaid, unmetOf } from './needs'
 import type { KeyContext } from './situation'
+import { sayWhyNot } from './why-not'
 
 /** The action for each command in the key table. */
 const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
@@ -106,6 +108,7 @@ const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
 
 /** Runs `command`, or explains why it is unavailable. */
 export function carryOut(command: KeyCommand): void {
+  if (closesForm.includes(command.does) && remindOfInput()) return
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()
   // Any other key clears the warning about a stray Enter, because the next Enter has nothing to do with it.
@@ -113,16 +116,6 @@ export function carryOut(command: KeyCommand): void {
   if (wasSlip && command.does !== 'confirm' && command.does !== 'back') notify(undefined)
   if (!unmet) acts[command.does](command)
   else if (isSaid(unmet)) sayWhyNot(unmet)
-}
-
-function sayWhyNot(need: ExplainedNeed): void {
-  const { notice } = useNotice.getState()
-  const why = counterText.keyNeeds[need]
-  // Digits typed before a rejected price key must not be taken as cash.
-  if (need === 'answer') clearDigits()
-  // Keep any pending prompt on the screen.
-  const isQuestion = notice?.remedy !== undefined || notice?.others !== undefined
-  notify(isQuestion ? { ...notice, next: why } : { tone: 'warn', what: why, next: '' })
 }
 
 /** The palette's commands that are available now. */
@@ -162,6 +155,7 @@ export function situationNow(): KeyContext {
     isExchanging: exchangeNow() !== undefined,
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
+    offersLanguage: offersLanguage(),
     hasNext: nextPerformance(Date.now()) !== undefined,
     inventory:
       inventory.status !== 'shown' ? 'none' : inventory.inventory.plan.count > 0 ? 'seated' : 'standing',

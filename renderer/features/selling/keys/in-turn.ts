@@ -78,7 +78,7 @@ export function keepKeysInTurn(): () => void {
 
 /** Commands that do not wait for pending holds, so that rapid key presses are batched and digits appear immediately. */
 const needNoBasket = new Set<KeyCommandName>([
-  ...(['price', 'takeAway', 'type', 'erase', 'best', 'accessible'] as const),
+  ...(['price', 'takeAway', 'type', 'erase', 'best'] as const),
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
 ])
 

@@ -95,7 +95,7 @@ export const keyTable = [
   row('takeGoodsAway', 'basket', ['Shift+Backspace'], ['selling', 'goods']),
   row('voucher', 'basket', ['Alt+V'], ofSale, { inPalette }),
   row('reprice', 'basket', ['Alt+P'], ['selling', 'tickets', 'answer'], { inPalette }),
-  row('ticketLanguage', 'basket', ['Alt+Y'], ofSale, { inPalette }),
+  row('ticketLanguage', 'basket', ['Alt+Y'], [...ofSale, 'languages'], { inPalette }),
   row('putAside', 'basket', ['Ctrl+ArrowDown'], [...ofSale, 'noParts'], { inPalette }),
   row('houseSeats', 'basket', ['Ctrl+H'], ['manager', ...ofSale, 'noParts'], { inPalette }),
   row('recall', 'basket', ['Ctrl+ArrowUp'], ['selling', 'noExchange', 'noItems'], { inPalette }),

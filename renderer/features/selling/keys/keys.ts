@@ -35,6 +35,12 @@ export function rowOf(does: KeyCommandName): KeyRow & { does: KeyCommandName } {
 /** The shortcut shown next to a command's button. */
 export const keyOf = (does: KeyCommandName): Chord => rowOf(does).keys[0]
 
+/** These commands close the basket's open form. */
+export const closesForm: readonly KeyCommandName[] = [
+  ...(['card', 'split', 'gift', 'reserve', 'invoice', 'tray', 'handOver', 'noSale', 'waiting'] as const),
+  ...(['buyer', 'donation', 'goods', 'season', 'voucher', 'reprice', 'putAside', 'houseSeats'] as const),
+]
+
 /**
  * Browser shortcuts to suppress: help, find, reload, the address bar, caret browsing and the menu. Either the counter
  * uses these keys, or pressing one by accident would leave the page in the middle of a sale. F11 is left to the system.

@@ -27,6 +27,7 @@ const needs = {
   undoable: now => now.canUndo,
   papers: now => now.hasPapers,
   unprinted: now => now.isUnprinted,
+  languages: now => now.offersLanguage,
   manager: now => now.isManager,
   noTraining: () => !trainingId,
 } satisfies Record<string, (now: KeyContext) => boolean>

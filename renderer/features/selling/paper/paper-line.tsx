@@ -64,6 +64,7 @@ function Quiet({
         kind="quiet"
         size="tight"
         keys={isOpen ? keyOf('document') : undefined}
+        keyTip="below"
         busy={making}
         aria-label={printingText.asDocument(name)}
         title={printingText.asDocument(name)}
@@ -76,6 +77,7 @@ function Quiet({
           kind="quiet"
           size="tight"
           keys={isOpen ? keyOf('mail') : undefined}
+          keyTip="below"
           aria-label={printingText.mail}
           title={printingText.mail}
           onClick={mailLastPapers}

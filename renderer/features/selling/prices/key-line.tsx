@@ -207,7 +207,7 @@ function Hint() {
     )
   return (
     <p className="flex shrink-0 items-center gap-1.5 text-ink-faint">
-      <span className="flex items-center gap-1.5 pr-2.5 narrow:hidden">
+      <span className="key-tip flex items-center gap-1.5 pr-2.5 narrow:hidden">
         <Kbd>{counterText.keys.shift}</Kbd>
         {counterText.takesAway}
       </span>
@@ -223,7 +223,9 @@ function AllKeys() {
       className="flex items-center gap-1.5 rounded-key hover:text-ink"
       onClick={() => toggleOverlay('keys')}
     >
-      <Kbd>?</Kbd>
+      <span className="key-tip flex">
+        <Kbd>?</Kbd>
+      </span>
       {counterText.allKeys}
     </button>
   )

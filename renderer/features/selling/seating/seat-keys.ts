@@ -45,11 +45,11 @@ let shownEventId: string | undefined
  * Called when an event is shown. Holds any seats that are still batched for the previous event, and clears all other
  * choices. If the user returns to the same sale from another screen, its zone and group are kept.
  */
-export function enterEvent(eventId: string): void {
+export function enterEvent(eventId: string, { keepsNotice = false } = {}): void {
   const isSameSale = eventId === shownEventId && isTillInUse(useTill.getState()) && !exchangeNow()
   shownEventId = eventId
   holdNow()
-  if (!isSameSale) clearChoice()
+  if (!isSameSale) clearChoice({ keepsNotice })
 }
 
 /** Requests `count` more seats at a price, together with the seats already chosen with the price keys. */
@@ -93,8 +93,12 @@ export function takeSeatAway({ inventory }: EventSelection, priceType: string): 
   queue = queue.then(() => giveBack(inventory, priceType))
 }
 
-/** Moves the whole group to the chosen zone, with the same tickets or with those in `request`. */
-export function moveGroup({ inventory, chosen }: EventSelection, request?: TicketRequest): void {
+/** Moves the whole group to the chosen zone, with the same tickets or with those in `request`. `accessibleNow` changes its number of wheelchair spaces. */
+export function moveGroup(
+  { inventory, chosen }: EventSelection,
+  request?: TicketRequest,
+  accessibleNow?: number,
+): void {
   holdNow()
   queue = queue.then(async () => {
     const group = groupIn(inventory.event.eventId)
@@ -103,7 +107,7 @@ export function moveGroup({ inventory, chosen }: EventSelection, request?: Ticke
     const { type } = chosen
     const { priceTypes, accessible } = request ?? {
       priceTypes: lines.map(line => priceFor(type, line.priceType).priceType),
-      accessible: group?.accessible ?? 0,
+      accessible: accessibleNow ?? group?.accessible ?? 0,
     }
     await holdBest(
       inventory,

@@ -1,25 +1,12 @@
 import { currentBill, devicePayments, payments, useNotice, useTill } from '../../../sale/page-till'
-import { asksPaperFirst } from '../../../stores/drawers'
-import { sellingNow } from '../../../stores/use-selling'
 import { closeTool } from '../basket/basket-tool'
 import { clearDigits } from '../desk'
 import { exchangeByCard, exchangeNow, settleExchange } from '../exchange'
-import { checkTerms } from '../prices/terms-met'
+import { canTender } from './can-tender'
 import { counterTendersOf, type SplitPayment } from './split'
 import { type Panel, showPanel, useTender } from './tender-store'
 
 /* The cashier's payment actions, by key or pointer. Each reads the current stores. */
-
-/** Shows a notice if a price requires more tickets. On a new till, it may first ask for the last document numbers used. */
-function canTender(): boolean {
-  return (
-    sellingNow().is === 'possible' &&
-    useTill.getState().sale.step === 'open' &&
-    currentBill().itemCount > 0 &&
-    checkTerms() &&
-    !asksPaperFirst()
-  )
-}
 
 /**
  * Once any part of a split payment has been entered, the sale must be paid as a split. In that case, this returns to the

@@ -3,13 +3,12 @@ import type { ReactNode } from 'react'
 import { pageTill } from '../../../sale/page-till'
 import { inCash } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
-import { confirmIfNeeded } from '../../../ui/confirm-prompt'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
-import { changeWarning } from '../../../ui/odd-change'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
+import { confirmChange } from './can-tender'
 import { CardFrame } from './card-frame'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
@@ -95,14 +94,10 @@ export function Instead({
   const payCash = () => {
     if (tender.says !== 'enough' || !cash.isMeant()) return
     const { tenderedMinor, changeMinor } = tender
-    confirmIfNeeded(
-      changeWarning(changeMinor, currency),
-      () => {
-        clearDigits()
-        onCash({ method: 'cash', amountMinor: cardMinor, tenderedMinor })
-      },
-      clearDigits,
-    )
+    confirmChange(changeMinor, currency, () => {
+      clearDigits()
+      onCash({ method: 'cash', amountMinor: cardMinor, tenderedMinor })
+    })
   }
   const open = (form: 'split' | 'gift') => () =>
     useTender.splitTypedCash(cardMinor, currency, form) || showPanel(form)

@@ -5,12 +5,12 @@ import type { PayPanelProps } from '../../../sale/payment/pay-panel'
 import { inCash } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/confirm-prompt'
-import { changeWarning } from '../../../ui/odd-change'
 import { QuickNotes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { clearDigits, useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
+import { confirmChange, remindOfInput } from './can-tender'
 import { typedTender } from './cash'
 import { CashReceived } from './cash-received'
 import { SplitPanel } from './later-panels'
@@ -45,6 +45,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const isLocked = isBusy || isOff
 
   async function pay(parts: readonly SplitPayment[]) {
+    if (remindOfInput()) return
     const tenders = tendersOf(parts).filter(({ amountMinor }) => amountMinor > 0)
     const whyNot = tenders.some(({ method }) => method === 'card') ? whyNoCard() : undefined
     setProblem(whyNot)
@@ -52,10 +53,8 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
     if (await onPay(tenders, cashOf(parts, currency).changeMinor)) useTender.end()
   }
   const payCash = (tenderedMinor: number) =>
-    confirmIfNeeded(
-      changeWarning(tenderedMinor - inCash(totalMinor, currency), currency),
-      () => pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
-      clearDigits,
+    confirmChange(tenderedMinor - inCash(totalMinor, currency), currency, () =>
+      pay([{ method: 'cash', amountMinor: totalMinor, tenderedMinor }]),
     )
   const oldDoubt = () =>
     oldParts.length > 0 &&
@@ -86,7 +85,7 @@ export function PayPanel({ about, totalMinor, currency, isBusy, isOff = false, o
   const root = useOwnKeys(isLocked ? {} : { ...cash.keys, ...(panel === 'notes' && ways) })
   return (
     <section ref={root} aria-label={counterText.tender} className="grid grid-cols-1 gap-1.5">
-      <ConfirmPrompt />
+      <ConfirmPrompt waitsForAnswer />
       {cash.refusal}
       <Problem>{problem}</Problem>
       {totalMinor === 0 && !isOff && typed === '' && panel === 'notes' ? (

@@ -2,12 +2,11 @@ import { Banknote, CreditCard, Gift, Landmark, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { Button, IconButton } from '../../../ui/button'
-import { confirmIfNeeded } from '../../../ui/confirm-prompt'
 import { useHelpTopic } from '../../../ui/help-topic'
-import { changeWarning } from '../../../ui/odd-change'
 import { isStrayEnter } from '../../../ui/stray-enter'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { clearDigits, useDesk } from '../desk'
+import { confirmChange } from './can-tender'
 import { Problem, TenderPanel } from './panel'
 import { GiftCode, TransferReference } from './part-forms'
 import { cashOf, dueMinor, fitted, type SplitPayment, withCashHanded, withPart, withSpare } from './split'
@@ -86,14 +85,10 @@ export function SplitPanel(props: {
   }
   const sell = () => {
     if (!isPaid || !withHanded || isBusy) return
-    confirmIfNeeded(
-      changeWarning(paying.changeMinor, currency),
-      () => {
-        clearDigits()
-        onPay(paying.parts)
-      },
-      clearDigits,
-    )
+    confirmChange(paying.changeMinor, currency, () => {
+      clearDigits()
+      onPay(paying.parts)
+    })
   }
   const back = () => {
     if (handed !== '') clearDigits()

@@ -13,11 +13,10 @@ import { ExchangeSums, ExchangeTender } from '../exchange/parts'
 import { sumName } from '../exchange/words'
 import { inTurn } from '../keys/in-turn'
 import { payParts } from './acts'
-import { CardPanel } from './card-panel'
 import { typedTender } from './cash'
 import { CashButton } from './cash-button'
 import { CashReceived } from './cash-received'
-import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
+import { CardPanel, InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
 import { dueMinor } from './split'
 import { Sums } from './sums'
 import { useTender } from './tender-store'
@@ -74,7 +73,7 @@ export function Tender({ bill }: { bill: Bill }) {
           {formatMoney(Math.abs(totalMinor), currency)}
         </output>
       </div>
-      <ConfirmPrompt />
+      <ConfirmPrompt waitsForAnswer />
       {isAtDevice ? (
         <CardPanel sale={sale} />
       ) : bill.exchange && (isExchangeAtCard || isDeclined || (totalMinor <= 0 && !hasParts)) ? (

@@ -154,7 +154,7 @@ export const counterText: Catalogue['counterText'] = {
     recall: 'Geparkten Warenkorb holen',
     card: 'Karte',
     split: 'Teilen: bar, Karte und Geschenkkarte',
-    gift: 'Geschenkkarte',
+    gift: 'Mit Geschenkkarte zahlen',
     reserve: 'Reservieren, später zahlen',
     invoice: 'Rechnung',
     undo: 'Letzten Verkauf stornieren',
@@ -339,6 +339,7 @@ export const counterText: Catalogue['counterText'] = {
     papers: 'Es gibt keinen letzten Verkauf mit Tickets oder Beleg.',
     unprinted: 'Nichts wartet auf den Druck.',
     manager: 'Diese Taste ist für die Leitung.',
+    languages: 'Tickets gibt es hier nur in einer Sprache.',
     noTraining: 'Diese Taste tut in einer Übung nichts.',
   },
   counts: {

@@ -48,9 +48,9 @@ export function BuyerField() {
           type="button"
           title={buyerText.walkUp}
           onClick={() => toggleTool('buyer')}
-          className="rounded-key text-ink-soft text-label hover:text-ink hover:underline"
+          className="relative rounded-key text-ink-soft text-label hover:text-ink hover:underline"
         >
-          {buyerText.add} <Kbd>{keyOf('buyer')}</Kbd>
+          {buyerText.add} <Kbd tip="right">{keyOf('buyer')}</Kbd>
         </button>
       )}
       <TicketLanguage />
@@ -67,6 +67,7 @@ export function BuyerButton() {
       size="small"
       icon={<UserRound size={16} aria-hidden />}
       keys={keyOf('buyer')}
+      keyTip="right"
       onClick={() => toggleTool('buyer')}
     >
       {buyerText.add}

@@ -142,8 +142,8 @@ test(
       // The note appears twice: above the report and inside it.
       await expect(note).toHaveCount(2)
       await open('Reports')
-      await open('The day')
-      await expect(page.getByText('by figures that may be incomplete')).toBeVisible({ timeout: 60_000 })
+      await open('Daily reconciliation')
+      await expect(page.getByText('figures that may be incomplete')).toBeVisible({ timeout: 60_000 })
       await expect(page.getByText(/^The latest orders, receipts and invoices from/)).toContainText(lostId)
     })
 

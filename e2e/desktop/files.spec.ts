@@ -56,10 +56,9 @@ test(
     }
 
     // The library compresses a large workbook in a worker.
-    await page.getByRole('link', { name: catalogues.de.reportsText.pages.orders }).last().click()
-    await expect(
-      page.getByRole('heading', { name: catalogues.de.booksText.reports.orders.question }),
-    ).toBeVisible()
+    const { title } = catalogues.de.viewsText.pages.orders
+    await page.getByRole('link', { name: title }).last().click()
+    await expect(page.getByRole('heading', { name: title })).toBeVisible()
     await page.getByRole('button', { name: out.label }).click()
     const long = await savedFile(page, () => page.getByRole('menuitem', { name: out.workbook }).click())
     expect(long.bytes.length).toBeGreaterThan(20_000)

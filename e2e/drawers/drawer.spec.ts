@@ -233,7 +233,9 @@ test(
         .getByRole('cell')
         .first(),
     ).toHaveText(/^\d+$/)
-    await expect(page.getByText('A manager can reverse it under Reports → The day.')).toHaveCount(2)
+    await expect(
+      page.getByText('A manager can reverse it under Reports → Daily reconciliation.'),
+    ).toHaveCount(2)
     await expect(page.getByRole('button', { name: /^Reverse/ })).toHaveCount(0)
   },
 )
@@ -290,7 +292,7 @@ test(
     const office = await till.openWindow()
     await new SignInPage(office).signInAs('manager')
     await office.getByRole('link', { name: 'Reports' }).click()
-    await office.getByRole('link', { name: 'The day' }).click()
+    await office.getByRole('link', { name: 'Daily reconciliation' }).click()
     // In the morning, the page opens on the previous day.
     await office.getByRole('button', { name: /^The day after/ }).waitFor({ timeout: 30_000 })
     await office.keyboard.press('Alt+PageDown')

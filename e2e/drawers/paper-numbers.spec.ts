@@ -60,7 +60,7 @@ test(
       for (const name of names) await office.getByRole('link', { name, exact: true }).click()
     }
     const missing = office.getByRole('status').filter({ hasText: `Z report ${lostZ} is missing` })
-    await open('Reports', 'The day')
+    await open('Reports', 'Daily reconciliation')
     await expect(missing).toContainText('Foyer (T09) has not reported', { timeout: 60_000 })
     await expect(missing).not.toContainText('in cash belongs')
     await open('Cluster', 'Backups')

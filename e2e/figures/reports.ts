@@ -109,8 +109,6 @@ async function adminOf(cluster: TestCluster): Promise<string> {
 }
 
 async function timeViews(page: Page, runs: number, say: Say): Promise<Figure[]> {
-  const linksOf = (name: string) =>
-    page.getByRole('navigation', { name, exact: true }).getByRole('link').all()
   const times = new Map<string, number[]>()
   const time = async (link: Locator) => {
     const view = String(await link.getAttribute('href')).replace(/.*\/reports\//, '')
@@ -123,11 +121,11 @@ async function timeViews(page: Page, runs: number, say: Say): Promise<Figure[]> 
       // The links preserve the selected period. Each round ends on the page where it started.
       await page.evaluate(address => location.assign(address), `#/reports/overview${search}`)
       await page.getByText(/^As of/).waitFor()
-      const pages = await linksOf('Reports')
-      for (const link of [...pages.slice(1), ...pages.slice(0, 1)]) {
-        await time(link)
-        for (const view of (await linksOf('Views')).slice(1)) await time(view)
-      }
+      const pages = await page
+        .getByRole('navigation', { name: 'Reports', exact: true })
+        .getByRole('link')
+        .all()
+      for (const link of [...pages.slice(1), ...pages.slice(0, 1)]) await time(link)
       say(`round ${run} of ${runs}${search && ', over everything'}: load ${loadavg()[0]?.toFixed(1)}`)
     }
   return [...times].map(([view, ms]) => ({

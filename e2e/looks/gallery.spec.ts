@@ -33,7 +33,7 @@ const pictured = [
   'counter/right-to-left',
   'orders/full',
   'drawer/count',
-  'reports/seats',
+  'reports/by-event',
   'event/full',
   'plan/full',
   'move/full',

@@ -10,21 +10,22 @@ export class ReportsPage {
       .getByRole('navigation', { name: 'Screens' })
       .getByRole('link', { name: 'Reports' })
       .click()
-    await expect(this.heading('How are we doing?')).toBeVisible({ timeout: 30_000 })
+    await expect(this.page.getByText(/^As of \d/)).toBeVisible({ timeout: 30_000 })
   }
 
-  /** @param way a page, optionally followed by one of its views: `Sales → Days` */
-  async openReport(way: string, question: string): Promise<void> {
-    for (const [at, name] of way.split(' → ').entries())
-      await this.page
-        .getByRole('navigation', { name: at === 0 ? 'Reports' : 'Views' })
-        .getByRole('link', { name, exact: true })
-        .click()
-    await expect(this.heading(question)).toBeVisible()
+  /** @param way a view, optionally followed by one of its pages: `Sales → Day` */
+  async openReport(way: string, title = way): Promise<void> {
+    const [name = '', label] = way.split(' → ')
+    await this.page
+      .getByRole('navigation', { name: 'Reports' })
+      .getByRole('link', { name, exact: true })
+      .click()
+    if (label) await this.page.getByRole('combobox', { name: /^(Group by|Show)$/ }).selectOption({ label })
+    await expect(this.heading(title)).toBeVisible()
   }
 
-  heading(question: string): Locator {
-    return this.page.getByRole('heading', { level: 1, name: question })
+  heading(title: string): Locator {
+    return this.page.getByRole('heading', { level: 1, name: title })
   }
 
   /** The named figure on the overview. */

@@ -24,12 +24,12 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   const shift = markOf(opened)
 
   await page.getByRole('link', { name: 'Reports' }).click()
-  await page.getByRole('link', { name: 'The day' }).click()
+  await page.getByRole('link', { name: 'Daily reconciliation' }).click()
   await expect(page.getByText('1 shift is still to be closed')).toBeVisible({ timeout: 30_000 })
   await drawers.count({ operationId: newId(), shift, counted: { cash: { EUR: 95_00 } } })
   await drawers.close({ operationId: newId(), shift })
   await close()
-  await expect(page.getByText('The cash of Z report 25 is €5.00 short.')).toBeVisible({ timeout: 15_000 })
+  await expect(page.getByText('The cash in Z report 25 is €5.00 short.')).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('Alt+a')
   await expect(page.getByText('Approved by Aoife Sexton')).toHaveCount(4)
 
@@ -41,7 +41,7 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
     Number(/now€([\d,.]+?\.\d\d)/.exec((await safe.textContent()) ?? '')?.[1]?.replace(/\D/g, ''))
   const before = await heldMinor()
   await page.getByLabel('Amount').fill('300')
-  await page.getByLabel('Number of the bag').fill('B-17')
+  await page.getByLabel('Bag number').fill('B-17')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('cell', { name: /B-17/ }).first()).toBeVisible()
   expect(await heldMinor()).toBe(before - 300_00)
@@ -53,7 +53,7 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   })
   for (const amount of ['10', '20']) {
     await page.getByLabel('Amount').fill(amount)
-    await page.getByLabel('Number of the bag').fill(`C-${amount}`)
+    await page.getByLabel('Bag number').fill(`C-${amount}`)
     await page.keyboard.press('Enter')
     await expect(safe.getByRole('status')).toContainText(`€${amount}.00`)
   }
@@ -62,7 +62,7 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   expect(await heldMinor()).toBe(before - 330_00)
   await page.getByText('Live', { exact: true }).click()
 
-  await page.getByRole('link', { name: 'Booking lines of this day' }).click()
+  await page.getByRole('link', { name: 'Journal for this day' }).click()
   await page.getByRole('button', { name: 'Change', exact: true }).click()
   await page.getByLabel('Cash differences', { exact: true }).fill('4970')
   await page.getByLabel('Name: Cash differences').fill('Over and short')
@@ -71,11 +71,11 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   await expect(page.getByRole('table', { name: 'Totals by account' })).toContainText(
     'Over and short€5.00–€5.00',
   )
-  await page.getByLabel('Layout of the file').selectOption('quickbooks')
+  await page.getByLabel('File layout').selectOption('quickbooks')
   const forImport = await savedFile(page, () => page.keyboard.press('Alt+s'))
   expect(forImport.bytes.toString()).toContain(',Over and short,5.00,,Cash differences: Z 25,')
   await expect(page.getByRole('status').getByText('These days are not all closed')).toBeVisible()
-  await page.getByLabel('Layout of the file').selectOption('simple')
+  await page.getByLabel('File layout').selectOption('simple')
   // Both the shortcut and the button must export only the dates that were just typed.
   const save = page.getByRole('button', { name: /^Save as CSV/ })
   const presses = { '31 Nov': () => page.keyboard.press('Alt+s'), '31 Sep': () => save.click() }
@@ -92,7 +92,7 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   expect(lines).toContainEqual(expect.stringMatching(`^${shift.day},1360,,300.00,Bank bag: #\\d+ B-17$`))
   expect(lines.reduce((sum, line) => sum + Math.round(Number(line.split(',')[3]) * 100), 0)).toBe(0)
 
-  await page.getByRole('link', { name: 'The day' }).click()
+  await page.getByRole('link', { name: 'Daily reconciliation' }).click()
   await page.getByRole('link', { name: /Z 25/ }).click()
   await page.getByRole('button', { name: /^Correct/ }).click()
   await page.getByLabel('Amount').fill('3')
@@ -103,7 +103,7 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   await expect(page.getByText('€5.00 short at closing')).toBeVisible()
 
   await page.getByRole('link', { name: 'Reports' }).click()
-  await page.getByRole('link', { name: 'The day' }).click()
+  await page.getByRole('link', { name: 'Daily reconciliation' }).click()
   const reverse = (name: RegExp) =>
     page
       .getByRole('row', { name })
@@ -117,27 +117,28 @@ test('a manager finds a discrepancy, approves it, prepares the bank bag, and exp
   await expect(page.getByText('Its cash is €5.00 short.')).toBeVisible({ timeout: 15_000 })
 
   await page.getByLabel('Amount').fill('20')
-  await page.getByLabel('Number of the bag').fill('B-18')
+  await page.getByLabel('Bag number').fill('B-18')
   await page.keyboard.press('Enter')
-  await expect(safe).toContainText('€20.00 are in the bag.')
+  await expect(safe).toContainText('The bag contains €20.00.')
   await expect(page.getByRole('columnheader', { name: 'No.' })).toBeVisible()
   await reverse(/B-18/)
-  await expect(safe).not.toContainText('are in the bag', { timeout: 15_000 })
+  await expect(safe).not.toContainText('The bag contains', { timeout: 15_000 })
 
-  const toBookings = page.getByRole('link', { name: 'Booking lines of this day' })
+  const toBookings = page.getByRole('link', { name: 'Journal for this day' })
   await page.keyboard.press('Alt+PageUp')
   await expect(safe).toContainText('In the safe after this day')
-  await expect(page.getByLabel('Number of the bag')).toBeHidden()
+  await expect(page.getByLabel('Bag number')).toBeHidden()
   await expect(toBookings).not.toHaveAttribute('href', new RegExp(shift.day))
   const ofDayBefore = await toBookings.getAttribute('href')
   for (const name of ['Orders', 'Reports'])
     await page.getByRole('link', { name, exact: true }).first().click()
-  await page.getByRole('link', { name: 'The day' }).click()
+  await page.getByRole('link', { name: 'Daily reconciliation' }).click()
   await expect(toBookings).toHaveAttribute('href', ofDayBefore ?? '')
 
   await toBookings.click()
   await page.getByRole('button', { name: /^Review \w+ \d{4}/ }).click()
-  for (const name of ['Promoter', 'Accountant']) await page.getByRole('link', { name, exact: true }).click()
+  for (const name of ['Promoter settlement', 'Journal'])
+    await page.getByRole('link', { name, exact: true }).click()
   await page.getByRole('button', { name: 'Change', exact: true }).click()
   await page.getByLabel('Tickets earned', { exact: true }).fill('1000')
   await page.keyboard.press('Enter')

@@ -6,7 +6,7 @@ import { openCounter } from '../pages/counter-page'
 import { ReportsPage } from '../pages/reports-page'
 
 test(
-  'a production is compared with an earlier one, and its line, zones and seats link to their orders',
+  'a production is compared with an earlier one, and its line and zones link to their orders',
   inSoak,
   async ({ till }) => {
     const { page } = await openCounter(till, 'manager')
@@ -23,13 +23,13 @@ test(
     }
     await reports.open()
     // The answer to each of a manager's questions is at most two clicks away.
-    await reports.openReport('Audience', 'Who are our best customers?')
-    await reports.openReport('Audience → First visits', 'Who came for the first time?')
-    await page.getByRole('link', { name: 'The day' }).click()
+    await reports.openReport('Customers', 'Best customers')
+    await reports.openReport('First visits')
+    await page.getByRole('link', { name: 'Daily reconciliation' }).click()
     await expect(page.getByText(/^Owed to customers/)).toBeVisible()
     // Text typed before the productions have loaded stays in the field.
     const mendLine = await slowLine(page, 700)
-    await reports.openReport('Productions', 'How is this production selling?')
+    await reports.openReport('Production sales')
     await production.pressSequentially('Weigh')
     await mendLine()
     await expect(page.getByText(/% of the potential/)).toBeVisible()
@@ -45,31 +45,21 @@ test(
     await page.getByRole('img', { name: /^Ticket sales/ }).click()
     await expect(page).toHaveURL(/orders\?.*until=.*productionId=salt-road/)
 
-    await reports.openReport('Prices', 'Which price should change?')
-    await expect(page.getByRole('heading', { name: 'Average price by zone' })).toBeVisible()
+    await reports.openReport('Prices', 'Prices by zone')
+    await expect(page.getByRole('heading', { name: 'Average price' })).toBeVisible()
     await page.getByRole('row').getByRole('link').first().click()
     await expectOrders(/productionId=salt-road.*zone=/)
 
-    await reports.openReport('Prices → Hall plan', 'Which seats sell?')
-    const plan = page.getByRole('listbox')
-    await plan.focus()
-    const seat = async () =>
-      page.locator(`[id="${await plan.getAttribute('aria-activedescendant')}"]`).ariaSnapshot()
-    while (!/Sold on [1-3] of/.test(await seat())) await page.keyboard.press('ArrowDown')
-    await page.keyboard.press('Enter')
-    await expectOrders(/seat=salt-road-3/)
-    await expect(plan).toBeVisible()
-    // The seating plan of a finished production.
-    await choose('Weighmaster')
-    await expect(page.getByRole('heading', { name: /Plan of 1 date/ })).toBeVisible()
-    await expect(page.getByText('Never sold')).toBeVisible()
-    await expect(page.getByRole('link', { name: 'Promoter' })).toHaveAttribute('href', /statement$/)
+    await expect(page.getByRole('link', { name: 'Promoter settlement' })).toHaveAttribute(
+      'href',
+      /statement$/,
+    )
 
     await page.setViewportSize({ width: 960, height: 600 })
-    await page.getByRole('link', { name: 'Tickets and prices' }).click()
+    await reports.openReport('Sales → Ticket type', 'Sales by ticket type')
     const table = page
       .getByRole('region')
-      .filter({ has: page.getByRole('columnheader', { name: 'Given back' }) })
+      .filter({ has: page.getByRole('columnheader', { name: 'Gross sales' }) })
     expect(await table.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
     await page.close()
   },

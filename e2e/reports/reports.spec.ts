@@ -64,16 +64,16 @@ test(
     const { page } = await openCounter(till, 'manager')
     const reports = new ReportsPage(page)
     await reports.open()
-    await reports.openReport('Sales → Event types', 'Which kinds of events earn most?')
+    await reports.openReport('Sales → Event type', 'Sales by event type')
     await reports.row('Club').click()
-    await expect(reports.heading('Which productions earn most?')).toBeVisible()
+    await expect(reports.heading('Sales by production')).toBeVisible()
     expect(page.url()).toContain('#/reports/by-event?period=28-days&eventType=Club')
 
     await reports.row('Night Freight').first().click()
-    await expect(reports.heading('Which dates earn most?')).toBeVisible()
+    await expect(reports.heading('Sales by performance')).toBeVisible()
     await reports.row('Night Freight').getByRole('link').first().focus()
     await page.keyboard.press('Enter')
-    await expect(reports.heading('Which tickets sell?')).toBeVisible()
+    await expect(reports.heading('Sales by ticket type')).toBeVisible()
     await expect(page.getByRole('combobox', { name: 'Production', exact: true })).toHaveValue(
       /^Night Freight/,
     )
@@ -87,9 +87,9 @@ test(
     // The first bar spans the chart, so a click in the middle hits the bar once it has grown that far.
     await expect(async () => {
       await page.getByRole('img', { name: /^Net sales: / }).click({ position: { x: 560, y: 12 } })
-      await expect(reports.heading('Which orders were made?')).toBeVisible({ timeout: 2_000 })
+      await expect(reports.heading('Orders')).toBeVisible({ timeout: 2_000 })
     }).toPass()
-    await expect(page.getByRole('button', { name: 'Show all again: One price' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Clear filter: One price' })).toBeVisible()
     await page.close()
   },
 )
@@ -126,14 +126,14 @@ test(
     await expect(page.getByText(/^26 Dec 2099 is still to come. The page still shows/)).toBeVisible()
 
     await page.getByRole('img', { name: /^Net sales, running total/ }).click()
-    const orders = page.getByRole('region', { name: 'Which orders were made?' })
+    const orders = page.getByRole('region', { name: 'Orders', exact: true })
     await expect(orders).toBeVisible()
     expect(page.url()).toMatch(/orders\?from=(.+)&until=\1$/)
     expect(await orders.evaluate(element => element.scrollWidth - element.clientWidth)).toBe(0)
 
     await page.keyboard.press('Control+k')
-    await page.keyboard.type('how do people pay')
-    await page.getByRole('option', { name: /Payment methods/ }).click()
+    await page.keyboard.type('payment methods')
+    await page.getByRole('option', { name: /Sales by payment method/ }).click()
     await expect(page.getByRole('heading', { name: 'Money received' })).toBeVisible()
     await page.close()
   },
@@ -143,7 +143,7 @@ test('an exported table is sorted as on the screen', async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Sales → Event types', 'Which kinds of events earn most?')
+  await reports.openReport('Sales → Event type', 'Sales by event type')
   await page.getByRole('columnheader').first().getByRole('button').click()
   const shown = await page.locator('main tr[aria-rowindex] td:first-child').allTextContents()
   expect(shown.length).toBeGreaterThan(2)
@@ -165,14 +165,14 @@ test('figures from the previous filter are dimmed, and cannot be exported under 
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Sales → Event types', 'Which kinds of events earn most?')
+  await reports.openReport('Sales → Event type', 'Sales by event type')
   const exporting = page.getByRole('button', { name: 'Export' })
-  const old = page.locator('main [inert] table')
+  const old = page.locator('main [inert] table[aria-rowcount]')
   await expect(exporting).toBeVisible()
 
   await slowLine(page, 3_000)
   await page.getByRole('combobox', { name: 'Period' }).selectOption('everything')
-  await expect(page.getByText('Adding up…')).toBeVisible()
+  await expect(page.getByText('Calculating…')).toBeVisible()
   expect([await old.count(), await exporting.count()]).toEqual([1, 0])
 
   await expect(exporting).toBeVisible()
@@ -180,19 +180,31 @@ test('figures from the previous filter are dimmed, and cannot be exported under 
   await page.close()
 })
 
-test('a seat on the plan shows when it was sold, and announces this to screen readers', async ({ till }) => {
+test('a figure shows its definition on hover and focus, and a chart has a tooltip and a table', async ({
+  till,
+}) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()
-  await reports.openReport('Productions → Seats', 'When did each seat sell?')
-  await reports.row('Declan Roche').click()
-  const venue = page.getByRole('listbox', { name: /row A$/ })
-  await venue.focus()
-  await page.keyboard.press('End')
-  await page.keyboard.press('ArrowLeft')
-  const seat = page.locator(`[id="${await venue.getAttribute('aria-activedescendant')}"]`)
-  await expect(seat).toHaveAccessibleName(/row A, seat \d+, Sold .+ for €\d/)
+  await reports.openReport('Sales → Event type', 'Sales by event type')
+  await page.getByRole('button', { name: 'Gross sales' }).hover()
+  await expect(page.getByRole('tooltip')).toContainText(
+    'The amount paid for tickets, including fees and tax.',
+  )
+  await page.getByRole('img', { name: /^Net sales: / }).hover()
+  await expect(page.locator('.chart-tip')).toContainText(/€\d.*Click for details/)
+  await page.getByRole('button', { name: 'Net tickets' }).focus()
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('tooltip')).toHaveText('Ticket refunds that have been paid to customers.')
+  await page.keyboard.press('Escape')
+  const net = await reports.row('Club').getByRole('cell').last().textContent()
+  await expect(page.getByRole('table', { name: 'Chart data: Net sales' })).toContainText(`Club${net}`)
   await expectAccessible(page)
+
+  // A saved address of a report that has left the sidebar still opens its table.
+  await page.evaluate(() => location.assign('#/reports/by-terminal?period=everything'))
+  await expect(page.getByRole('table', { name: 'Sales by till' })).toContainText('Gross sales')
   await page.close()
 })
 
@@ -231,11 +243,11 @@ test('reports pass axe', inSoak, async ({ till }) => {
   await reports.open()
   await expect(page.getByRole('img').first()).toBeVisible()
   await expectAccessible(page)
-  await reports.openReport('Staff and tills', 'When is the counter busy?')
-  await expect(page.getByRole('img', { name: /^Busiest: / })).toBeVisible()
+  await reports.openReport('Sales → Hour', 'Sales by hour')
+  await expect(page.getByRole('img', { name: /^Tickets sold: / })).toBeVisible()
   await expectAccessible(page)
-  await reports.openReport('Promoter → Event takings', 'What did this date earn?')
-  await expect(page.getByRole('heading', { name: 'Which production?' })).toBeVisible()
+  await reports.openReport('Customers → Mailing lists', 'Mailing lists')
+  await expect(page.getByRole('table', { name: 'Mailing lists' })).toBeVisible()
   await expectAccessible(page)
   await page.close()
 })

@@ -51,11 +51,11 @@ test(
 
     const reports = new ReportsPage(page)
     await reports.open()
-    await reports.openReport('Promoter', 'Promoter’s statement')
+    await reports.openReport('Promoter settlement')
     await page.getByPlaceholder('Name or promoter').fill('ceili')
     await page.getByRole('checkbox', { name }).check()
     await page.getByLabel('Promoter’s share').fill('70')
-    await page.getByLabel('Cost 1: what for').fill('Piano')
+    await page.getByLabel('Cost 1: description').fill('Piano')
     await page.getByLabel('Cost 1: amount').fill('9')
     await page.getByLabel('By transfer').check()
     await expect(page.getByRole('main')).toContainText('To Folk Ltd')

@@ -111,9 +111,9 @@ test('row 29: a German venue sets up its till, sells to an English customer, and
     await page.getByRole('link', { name: 'Reports' }).click()
     await page
       .getByRole('navigation', { name: 'Reports' })
-      .getByRole('link', { name: 'Staff and tills' })
+      .getByRole('link', { name: 'Sales', exact: true })
       .click()
-    await page.getByRole('link', { name: 'Payment methods' }).click()
+    await page.getByLabel('Group by').selectOption('Payment method')
     await expect(page.getByRole('row', { name: /Cash.*€25.00/ })).toBeVisible({ timeout: 30_000 })
     await click('Export')
     const { bytes } = await savedFile(page, () =>

@@ -1,4 +1,3 @@
-import { saleRanges } from '#shared/events/sale-ranges'
 import { holdColours } from '#shared/house-seats/rules'
 
 /** The map's colours, read from the current theme's design tokens. */
@@ -17,8 +16,6 @@ export interface Palette {
   standing: { fill: string; line: string }
   font: string
   zones: readonly { fill: string; line: string; on: string }[]
-  /** The colours that show how early a place was sold, in the same order as shared/events/sale-ranges. */
-  early: readonly { fill: string; line: string }[]
   ours: { fill: string; ring: string; on: string }
   other: { fill: string; ring: string }
   block: { fill: string; line: string }
@@ -52,10 +49,6 @@ export function readPalette(element: Element): Palette {
       fill: color(`zone-${zone}`),
       line: color(`zone-${zone}-line`),
       on: color(`on-zone-${zone}`),
-    })),
-    early: saleRanges.map((_, range) => ({
-      fill: color(`early-${range + 1}`),
-      line: color(`early-${range + 1}-line`),
     })),
     ours: { fill: color('seat-ours'), ring: color('seat-ours-ring'), on: color('on-seat-ours') },
     other: { fill: color('seat-other'), ring: color('seat-other-ring') },

@@ -8,7 +8,7 @@ export interface DataTableColumn<Row> {
   /** Unique in the table. */
   id: string
   /** Empty for a column that needs no heading, such as buttons. */
-  title: string
+  title: ReactNode
   cell(row: Row): ReactNode
   /** Use `end` for numbers. */
   align?: 'start' | 'end'

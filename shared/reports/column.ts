@@ -3,12 +3,12 @@ import type { Catalogue } from '../languages'
 /** `money` is in minor units of the page's currency; `share` is a fraction of 1; `day` is `2026-11-20`. */
 export type ReportColumnKind = 'text' | 'count' | 'money' | 'share' | 'day' | 'instant' | 'weekday' | 'hour'
 
-type Heading = keyof Catalogue['booksText']['headings']
+type Heading = keyof Catalogue['exportText']['tables']['headings']
 
 export interface ReportColumn {
   heading: Heading
   kind: ReportColumnKind
-  /** The column's explanation, if it differs from the default for its heading. */
+  /** The figure that the column holds, if its heading in exports is also that of another figure. It gives the name on screen. */
   means?: keyof Catalogue['booksText']['meanings']
   /** The column identifies rows for links and other programs, and is not shown. */
   isId?: boolean

@@ -6,6 +6,11 @@ const buyer = {
   buyer: text('buyer'),
   phone: text('telephone'),
 }
+const payments = {
+  payments: sum('payments', 'count'),
+  gross: { ...sum('taken', 'money'), means: 'paidIn' },
+  refunds: { ...sum('givenBack', 'money'), means: 'paidOut' },
+} as const
 const toPayBack = {
   due: sum('dueBack', 'money'),
   mischarged: { ...sum('chargedInError', 'money'), isRare: true },
@@ -19,33 +24,29 @@ export const moneyReports = {
    */
   received: {
     method: text('method'),
-    payments: sum('payments', 'count'),
-    gross: sum('taken', 'money'),
-    refunds: sum('givenBack', 'money'),
+    ...payments,
     net: sum('received', 'money'),
     spent: { ...sum('paidWithoutMoney', 'money'), isRare: true },
   },
   'by-method': {
     method: text('method'),
-    payments: sum('payments', 'count'),
-    gross: sum('taken', 'money'),
-    refunds: sum('givenBack', 'money'),
+    ...payments,
     net: sum('balance', 'money'),
   },
   /** Payments for anything other than tickets. Deposits are negative when they are used or refunded. */
   'by-goods': {
     what: text('what'),
     pieces: sum('pieces', 'count'),
-    gross: sum('taken', 'money'),
+    gross: { ...sum('taken', 'money'), means: 'extrasSold' },
     refunds: sum('givenBackOrUsed', 'money'),
-    net: sum('balance', 'money'),
+    net: { ...sum('balance', 'money'), means: 'besideTickets' },
   },
   /** Donations per order and day. Donated refunds are included, and refunded donations are deducted. */
   donors: {
     day: { heading: 'day', kind: 'day' },
     ...buyer,
     ofRefunds: { ...sum('leftOfRefunds', 'money'), isRare: true },
-    amount: sum('amount', 'money'),
+    amount: { ...sum('amount', 'money'), means: 'donated' },
   },
   /** Money as it actually changed hands, including cash rounding and cards charged in error. */
   'by-shift': {

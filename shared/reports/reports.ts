@@ -79,6 +79,12 @@ export function valueInWords(
     : text
 }
 
+/** A column's name on screen, which is the same for a figure on every page. */
+export function nameOfColumn({ heading, means }: ReportColumn, { headings }: Catalogue['booksText']): string {
+  const names: Partial<Record<string, string>> = headings
+  return names[means ?? heading] ?? headings[heading]
+}
+
 /** Undefined if the column's heading needs no explanation. */
 export function meaningOfColumn({ heading, means }: ReportColumn, { meanings }: Catalogue['booksText']) {
   const explained: Partial<Record<string, string>> = meanings

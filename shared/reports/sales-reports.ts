@@ -82,7 +82,7 @@ export const salesReports = {
     weekday: { heading: 'weekday', kind: 'weekday' },
     hour: { heading: 'hour', kind: 'hour' },
     tickets: { ...sum('tickets', 'count'), means: 'ticketsOfSales' },
-    gross: sum('taken', 'money'),
+    gross: taken.gross,
   },
   load: {
     hour: { heading: 'hour', kind: 'hour' },
@@ -94,7 +94,7 @@ export const salesReports = {
   corrections: {
     what: text('what'),
     tickets: { heading: 'tickets', kind: 'count', means: 'ticketsOfRow' },
-    amount: { heading: 'amount', kind: 'money' },
+    amount: { heading: 'amount', kind: 'money', means: 'valueOfRow' },
   },
   orders: {
     orderId: id('orderId'),

@@ -1,28 +1,22 @@
 import { answersTo, folded } from '#shared/base/folded'
 import { mostOfAKind, type SearchResult } from '../../ui/finder'
-import { booksText, reportsText } from '../../ui/text/later'
 import { pathOf } from './pages'
-import { topics } from './views'
+import { addressOf } from './rules/asked'
+import { views } from './views'
 
-const all = topics.flatMap(topic =>
-  topic.views.map((view, at) => {
-    const questions = [at === 0 && topic.question, !view.Component && booksText.reports[view.path].question]
-    const words = [view.name, topic.name, ...questions, view.words, reportsText.alsoCalled[view.path]]
-    const found = { id: view.path, title: view.name, detail: topic.question, path: pathOf(view.path) }
-    return { found, topic: at === 0 ? topic.name : '', words: words.filter(Boolean).join(' ') }
+const all = views.flatMap(({ name, pages }) =>
+  pages.map(({ path, rows, text: { title, words = '' } }) => {
+    const address = addressOf(pathOf(path), rows ? { rows } : {})
+    const found = { id: address, title, path: address, ...(title !== name && { detail: name }) }
+    return { found, view: name, words: `${title} ${name} ${words}` }
   }),
 )
 
-/**
- * Finds the views whose name, page or question matches, listing name matches first. A topic's full name matches the
- * topic's first view.
- */
+/** Finds pages by their title, view or usual words. A view's full name finds its first page first, and titles come next. */
 export function findReports(typed: string): SearchResult[] {
   if (typed.trim() === '') return []
-  const whole = all.find(({ topic }) => topic && folded(topic) === folded(typed.trim()))
-  const named = all.filter(({ found }) => answersTo(typed, found.title))
+  const whole = all.find(({ view }) => folded(view) === folded(typed.trim()))
+  const titled = all.filter(({ found }) => answersTo(typed, found.title))
   const others = all.filter(({ words }) => answersTo(typed, words))
-  return [...new Set([whole ?? [], named, others].flat())]
-    .slice(0, mostOfAKind)
-    .map(match => (match === whole ? { ...match.found, title: match.topic } : match.found))
+  return [...new Set([whole ?? [], titled, others].flat())].slice(0, mostOfAKind).map(({ found }) => found)
 }

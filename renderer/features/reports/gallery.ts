@@ -49,10 +49,8 @@ const reports = {
   'by-method': '',
   corrections: '',
   stock: '',
-  seats: '?eventId=:seated',
   production: '?productionId=salt-road',
   prices: '?productionId=salt-road',
-  'hall-plan': '?productionId=salt-road',
   settlement: '?eventId=:seated',
 }
 const reportStates = Object.entries(reports).map(([name, filter]): [string, GalleryState] => [

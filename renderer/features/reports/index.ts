@@ -19,6 +19,7 @@ export const feature: Feature = {
         '/reports/price-types': 'office/sales-and-prices',
         '/reports/weekdays': 'office/sales-and-prices',
         '/reports/hall-plan': 'office/sales-and-prices',
+        '/reports/pace': 'office/sales-and-prices',
         '/reports/day': 'office/reconciliation',
         '/reports/bookings': 'office/accounting',
         '/reports/tax': 'office/accounting#get-the-figures-for-a-tax-return',

@@ -21,7 +21,7 @@ export function NothingToShow(props: {
   const [path, navigate] = useLocation()
   const wider = isOfNow ? undefined : widerThan(period)
   const { productionId, eventId, eventType, ...whole } = asked
-  // When a filter is active, "Nobody is owed money" must not appear to apply to the whole venue.
+  // When a filter is active, "No refunds due" must not appear to apply to the whole venue.
   const isNarrowed = Boolean(productionId || eventId || eventType)
   return (
     <div role="status" className="grid grow place-content-center justify-items-center gap-1 text-center">

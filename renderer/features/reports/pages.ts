@@ -7,7 +7,7 @@ import type { ReportRow } from './rules/table'
 
 /** Defines how a report is charted. `by` names the category columns, and `value` names the column to plot. */
 export interface ChartPlan {
-  as: 'bars' | 'columns' | 'line' | 'heat'
+  as: 'bars' | 'columns'
   by: readonly string[]
   value: string
   /** The column that holds the total of which the value is a part. Bars are drawn on top of the total, longest first. */
@@ -33,32 +33,23 @@ export interface ReportPageSpec {
   isOfVenue?: true
   /** The report needs an event, and the page prompts for one if none is selected. */
   needsEvent?: true
-  /** Shows a seat map above the table, coloured by when each seat was sold. */
-  showsVenue?: true
   /** Lists only the latest rows. The earlier rows are summed in a final, unnamed row. */
   isCut?: true
   /** The report can be filtered by ticket type. */
   choosesTicket?: true
-  /** Compares the event with the most recent similar event, or with an event that the user chooses. */
-  comparesEvents?: true
   /** Where a row links to: either another report, filtered by the row's values, or the order named in a column. */
   leadsTo?:
-    | { report: ReportName; by: Partial<Record<keyof ReportSelection | 'day', string>> }
+    | { report: ReportName | 'production'; by: Partial<Record<keyof ReportSelection | 'day', string>> }
     | { order: string }
     | ((row: ReportRow, asked: ReportSelection) => string)
 }
 
 const planned = <Name extends ReportName>(pages: Record<Name, ReportPageSpec>) => pages
 
-/** The reports that are shown as a chart above a table. views.ts defines where each one appears. */
+/** The reports that are shown on the generic page. views.ts defines where each one appears. */
 export const reportPages = planned({
-  load: {
-    period: 'today',
-    chart: { as: 'columns', by: ['hour'], value: 'orders' },
-    leadsTo: { report: 'orders', by: { hour: 'hour' } },
-  },
   'by-hour': {
-    chart: { as: 'heat', by: ['hour'], value: 'tickets' },
+    chart: { as: 'bars', by: ['weekday', 'hour'], value: 'tickets', isRanked: true },
     none: reportsText.none.busyHours,
     leadsTo: { report: 'orders', by: { weekday: 'weekday', hour: 'hour' } },
   },
@@ -84,10 +75,6 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['name'], value: 'net' },
     leadsTo: { report: 'orders', by: { seller: 'seller' } },
   },
-  'by-terminal': {
-    chart: { as: 'bars', by: ['name'], value: 'net' },
-    leadsTo: { report: 'orders', by: { terminalId: 'terminal' } },
-  },
   'by-method': {
     shows: 'received',
     chart: { as: 'bars', by: ['method'], value: 'net' },
@@ -105,7 +92,7 @@ export const reportPages = planned({
     none: reportsText.none.coming,
     period: 'none',
     chart: { as: 'bars', by: ['event', 'starts'], value: 'full' },
-    leadsTo: { report: 'pace', by: { eventId: 'eventId' } },
+    leadsTo: { report: 'production', by: { eventId: 'eventId' } },
   },
   stock: {
     byProduction: 'stock-by-production',
@@ -113,18 +100,7 @@ export const reportPages = planned({
     period: 'none',
     choosesTicket: true,
     chart: { as: 'bars', by: ['event', 'starts', 'area'], value: 'available', of: 'capacity' },
-    leadsTo: { report: 'seats', by: { eventId: 'eventId' } },
-  },
-  seats: {
-    period: 'none',
-    needsEvent: true,
-    showsVenue: true,
-  },
-  pace: {
-    period: 'none',
-    needsEvent: true,
-    comparesEvents: true,
-    chart: { as: 'line', by: ['days'], value: 'full' },
+    leadsTo: { report: 'orders', by: { eventId: 'eventId' } },
   },
   'first-visits': {
     period: 'none',
@@ -145,12 +121,6 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['event', 'starts'], value: 'came', of: 'sold' },
     leadsTo: { report: 'door-exceptions', by: { eventId: 'eventId' } },
   },
-  settlement: {
-    period: 'none',
-    needsEvent: true,
-    chart: { as: 'bars', by: ['ticket', 'price'], value: 'gross', isRanked: true },
-    leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
-  },
   'due-back': {
     shows: 'due-by-date',
     byProduction: 'due-by-production',
@@ -164,11 +134,14 @@ export const reportPages = planned({
     none: reportsText.none.doorExceptions,
     leadsTo: { order: 'orderId' },
   },
-  abandoned: {
-    byProduction: 'abandoned-by-production',
-    hasNoOrders: true,
-    chart: { as: 'bars', by: ['event', 'starts', 'step'], value: 'tickets' },
-    none: reportsText.none.abandoned,
+  'by-terminal': { leadsTo: { report: 'orders', by: { terminalId: 'terminal' } } },
+  load: { period: 'today', leadsTo: { report: 'orders', by: { hour: 'hour' } } },
+  abandoned: { byProduction: 'abandoned-by-production', none: reportsText.none.abandoned },
+  seats: { period: 'none', needsEvent: true },
+  settlement: {
+    period: 'none',
+    needsEvent: true,
+    leadsTo: { report: 'orders', by: { priceKey: 'priceKey' } },
   },
 })
 

@@ -11,7 +11,7 @@ export interface ReportHeadProps {
   children?: ReactNode
 }
 
-/** A page's heading (the question that the page answers) and its action buttons. */
+/** A page's heading and its action buttons. */
 export function ReportHead({ title, about, when, children }: ReportHeadProps) {
   const venue = useTerminal(state => state.welcome?.venueName)
   useRunningFoot([venue, title, when].filter(Boolean).join(' · '))

@@ -1,91 +1,70 @@
-import { useId, useState } from 'react'
-import { Link } from 'wouter'
-import { classes } from '../../ui/classes'
+import { useState } from 'react'
+import { Link, useLocation } from 'wouter'
 import { useAsOrderOrigin } from '../../ui/order-origin'
+import { Select } from '../../ui/select'
 import { appText } from '../../ui/text'
-import { reportsText } from '../../ui/text/later'
+import type { ViewPage } from './open-page'
 import { pathOf } from './pages'
-import { addressOf, carriedOn } from './rules/asked'
+import { addressOf, carriedOn, ofWholeVenue } from './rules/asked'
 import { useAsked } from './use-asked'
-import { type ReportTopic, type ReportViewSpec, topics } from './views'
+import { type ReportView, sidebar } from './views'
 
-type HrefOf = (view: ReportViewSpec) => string
-
-/** The filter carries over from one view to the next, even by way of a view that opens unfiltered. */
-export function useHrefOf(here: ReportViewSpec | undefined): HrefOf {
+/** Lists the views. The filter carries over from one to the next, even by way of a view that opens unfiltered. */
+export function ReportsNav({ here }: { here: ReportView }) {
+  useAsOrderOrigin(appText.screens.reports)
   const [asked] = useAsked()
   const [before, setBefore] = useState(asked)
-  if (!here?.opensUnfiltered && addressOf('', before) !== addressOf('', asked)) setBefore(asked)
-  const { period, currency } = asked
-  const carried = here?.isOfWholeVenue
-    ? { ...(period && { period }), ...(currency && { currency }) }
-    : carriedOn(asked, before)
-  return ({ path, opensUnfiltered }) => addressOf(pathOf(path), opensUnfiltered ? {} : carried)
-}
-
-/** Lists the pages, each with the question that it answers. */
-export function ReportsNav({ here, hrefOf }: { here: ReportTopic; hrefOf: HrefOf }) {
-  const id = useId()
-  useAsOrderOrigin(appText.screens.reports)
+  if (!here.opensUnfiltered && addressOf('', before) !== addressOf('', asked)) setBefore(asked)
+  const carried = here.isOfWholeVenue ? ofWholeVenue(asked) : carriedOn(asked, before)
   return (
     <nav
-      aria-label={reportsText.navigation}
-      className="space-y-0.5 overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
+      aria-label={appText.screens.reports}
+      className="space-y-3 narrow:space-y-1.5 overflow-y-auto border-line border-r bg-surface p-2 print:hidden"
     >
-      {topics.map(topic => (
-        <Link
-          key={topic.name}
-          href={hrefOf(topic.views[0])}
-          aria-describedby={`${id}-${topic.views[0].path}`}
-          aria-current={topic === here ? 'page' : undefined}
-          className={classes(
-            'block rounded-control px-2 py-2 -outline-offset-2 transition-colors',
-            topic === here ? 'bg-accent-soft text-accent' : 'hover:bg-hover',
-          )}
-        >
-          <span className="block text-label">{topic.name}</span>
-          <span
-            aria-hidden
-            id={`${id}-${topic.views[0].path}`}
-            className="block narrow:hidden text-ink-soft text-meta"
-          >
-            {topic.question}
-          </span>
-        </Link>
+      {Object.entries(sidebar).map(([heading, views]) => (
+        <div key={heading}>
+          <p className="px-2 py-1 text-ink-faint text-meta">{heading}</p>
+          {views.map(view => (
+            <Link
+              key={view.name}
+              href={addressOf(pathOf(view.pages[0].path), view.opensUnfiltered ? {} : carried)}
+              aria-current={view === here ? 'page' : undefined}
+              className="block rounded-control px-2 narrow:py-0.75 py-1.25 text-label -outline-offset-2 transition-colors hover:bg-hover aria-[current]:bg-accent-soft aria-[current]:text-accent"
+            >
+              {view.name}
+            </Link>
+          ))}
+        </div>
       ))}
     </nav>
   )
 }
 
-/** The tabs for a page with several views. */
-export function ViewTabs({
-  topic,
-  here,
-  hrefOf,
-}: {
-  topic: ReportTopic
-  here: ReportViewSpec
-  hrefOf: HrefOf
-}) {
-  if (topic.views.length < 2) return null
+const optionOf = ({ text }: ViewPage) => text.option ?? text.title
+
+/** Switches between the pages of a view, such as the groupings of sales. */
+export function PageChoice({ view, page }: { view: ReportView; page: ViewPage }) {
+  const [asked] = useAsked()
+  const [, navigate] = useLocation()
+  if (!view.choice) return null
+  function open(option: string) {
+    const { path, rows } = view.pages.find(other => optionOf(other) === option) ?? page
+    navigate(
+      addressOf(pathOf(path), view.opensUnfiltered ? {} : { ...carriedOn(asked), ...(rows && { rows }) }),
+    )
+  }
   return (
-    <nav
-      aria-label={reportsText.views}
-      className="flex shrink-0 overflow-x-auto border-line border-b bg-surface px-1.5 print:hidden"
-    >
-      {topic.views.map(view => (
-        <Link
-          key={view.path}
-          href={hrefOf(view)}
-          aria-current={view === here ? 'page' : undefined}
-          className={classes(
-            'flex h-9 items-center whitespace-nowrap border-b-2 px-2.5 pt-0.5 text-label -outline-offset-2 transition-colors',
-            view === here ? 'border-accent text-accent' : 'border-transparent text-ink-soft hover:text-ink',
-          )}
-        >
-          {view.name}
-        </Link>
-      ))}
-    </nav>
+    <div className="flex shrink-0 items-center gap-2">
+      <span aria-hidden className="text-ink-soft">
+        {view.choice}
+      </span>
+      <Select
+        label={view.choice}
+        labelShown={false}
+        value={optionOf(page)}
+        options={view.pages.map(optionOf).map(value => ({ value, label: value }))}
+        onValue={open}
+      />
+    </div>
   )
 }

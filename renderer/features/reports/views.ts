@@ -1,110 +1,136 @@
 import type { ComponentType } from 'react'
-import { reportsText, runsText, visitorsText } from '../../ui/text/later'
-import { BestCustomers } from './audience/best-customers'
-import { Lists, NotBack } from './audience/lists'
+import { viewsText } from '../../ui/text/later'
+import { CustomersPage } from './audience/customers-page'
 import { BookingsPage } from './books/bookings-page'
 import { TaxPage } from './books/tax-page'
 import { DayPage } from './day/day-page'
+import type { ViewPage } from './open-page'
 import { Overview } from './overview/overview'
-import type { PlainReport } from './pages'
-import { PlanPage } from './prices/plan-page'
-import { PriceTypesPage, WeekdaysPage, ZonesPage } from './prices/prices-page'
+import { PricesPage } from './prices/prices-page'
 import { ProductionPage } from './production/production-page'
+import { ReportPage } from './report-page'
+import type { ReportSelection } from './rules/asked'
+import { rowKindOf } from './rules/shown'
 import { StatementPage } from './statement/statement-page'
 
-/** A tab at `/reports/PATH`: either a report from pages.ts or a custom component. */
-export type ReportViewSpec = {
+/** An entry in the sidebar. */
+export interface ReportView {
   name: string
-  /** Extra search keywords for the command palette. */
-  words?: string
+  Component: ComponentType
+  /** The view opens on the first. */
+  pages: readonly [ViewPage, ...ViewPage[]]
+  /** The label of the field that chooses among several pages. */
+  choice?: string
   /** The view does not inherit filters from other views, because they could silently narrow a mailing or affect a payout. */
   opensUnfiltered?: true
   /** The view has only the date and currency filters, so it passes no other filters on to the next view. */
   isOfWholeVenue?: true
-} & ({ path: PlainReport; Component?: undefined } | { path: string; Component: ComponentType })
+}
 
-const names = reportsText.pages
-const plain = (path: PlainReport): ReportViewSpec => ({ path, name: names[path] })
+const { groups, names, pages: texts, groupBy, show } = viewsText
+type PageName = keyof typeof texts
 
-const views: Record<keyof typeof reportsText.topics, readonly [ReportViewSpec, ...ReportViewSpec[]]> = {
-  sales: [
-    { path: 'overview', name: reportsText.overview, Component: Overview },
-    plain('by-event'),
-    plain('by-event-type'),
-    plain('by-day'),
-    plain('by-goods'),
-    plain('donors'),
-    plain('orders'),
-  ],
+const page = (path: PageName): ViewPage => ({ path, text: texts[path] })
 
-  production: [
-    { path: 'production', name: runsText.views.run, words: runsText.words.run, Component: ProductionPage },
-    plain('occupancy'),
-    plain('stock'),
-    plain('pace'),
-    plain('seats'),
-  ],
+/** The two pages at one path: a row for each production, and a row for each of its dates. */
+const byProductionAndDate = (path: PageName, summed: PageName): [ViewPage, ViewPage] => [
+  { path, rows: 'productions', text: texts[summed] },
+  { ...page(path), rows: 'dates' },
+]
 
-  prices: [
-    { path: 'prices', name: runsText.views.zones, words: runsText.words.prices, Component: ZonesPage },
-    { path: 'price-types', name: runsText.views.prices, Component: PriceTypesPage },
-    { path: 'weekdays', name: runsText.views.weekdays, Component: WeekdaysPage },
-    { path: 'hall-plan', name: runsText.views.plan, Component: PlanPage },
-    plain('by-ticket-type'),
-  ],
+function single(only: ViewPage, Component: ComponentType = ReportPage): ReportView {
+  return { name: only.text.title, Component, pages: [only] }
+}
 
-  audience: [
-    { path: 'audience', name: visitorsText.views.best, Component: BestCustomers },
-    plain('first-visits'),
-    { path: 'not-back', name: visitorsText.views.away, Component: NotBack, opensUnfiltered: true },
-    {
-      path: 'customers',
-      name: visitorsText.views.lists,
-      words: visitorsText.listWords,
-      Component: Lists,
-      opensUnfiltered: true,
-    },
-    plain('attendance'),
-    plain('door-exceptions'),
-  ],
-
-  counter: [
-    plain('by-hour'),
-    plain('load'),
-    plain('by-seller'),
-    plain('by-terminal'),
-    plain('by-method'),
-    plain('abandoned'),
-  ],
-
-  day: [{ path: 'day', name: names.day, Component: DayPage }, plain('corrections'), plain('due-back')],
-
-  accountant: [
-    {
-      path: 'bookings',
-      name: names.bookings,
-      words: 'Xero QuickBooks Journal',
-      Component: BookingsPage,
-      isOfWholeVenue: true,
-    },
-    {
-      path: 'tax',
-      name: names.tax,
-      words: 'VAT GST MwSt Umsatzsteuer',
-      Component: TaxPage,
-      isOfWholeVenue: true,
-    },
-  ],
-
-  promoter: [
-    { path: 'statement', name: names.statement, Component: StatementPage, opensUnfiltered: true },
-    plain('settlement'),
+const sales: ReportView = {
+  name: names.sales,
+  Component: ReportPage,
+  choice: groupBy,
+  pages: [
+    ...byProductionAndDate('by-event', 'by-production'),
+    page('by-event-type'),
+    page('by-ticket-type'),
+    page('by-day'),
+    page('by-hour'),
+    page('by-seller'),
+    page('by-method'),
+    page('by-goods'),
   ],
 }
 
-/** The report pages, in navigation order. Each covers one topic and opens on its first view. */
-export const topics = (Object.keys(views) as (keyof typeof views)[]).map(key => ({
-  ...reportsText.topics[key],
-  views: views[key],
-}))
-export type ReportTopic = (typeof topics)[number]
+const occupancy: ReportView = {
+  name: names.occupancy,
+  Component: ReportPage,
+  choice: groupBy,
+  pages: [...byProductionAndDate('occupancy', 'occupancy-by-production'), page('stock')],
+}
+
+const prices: ReportView = {
+  name: names.prices,
+  Component: PricesPage,
+  choice: groupBy,
+  pages: [page('prices'), page('price-types'), page('weekdays')],
+}
+
+const customers: ReportView = {
+  name: names.customers,
+  Component: CustomersPage,
+  choice: show,
+  pages: [page('audience'), page('not-back'), page('customers')],
+  opensUnfiltered: true,
+}
+
+const attendance: ReportView = {
+  name: names.attendance,
+  Component: ReportPage,
+  choice: show,
+  pages: [...byProductionAndDate('attendance', 'attendance-by-production'), page('door-exceptions')],
+}
+
+const refunds: ReportView = {
+  name: texts.corrections.title,
+  Component: ReportPage,
+  choice: show,
+  pages: [page('corrections'), ...byProductionAndDate('due-back', 'due-by-production')],
+}
+
+/** The sidebar: the views under their headings. */
+export const sidebar: Record<string, readonly ReportView[]> = {
+  [groups.revenue]: [
+    single(page('overview'), Overview),
+    sales,
+    single(page('orders')),
+    single(page('donors')),
+  ],
+  [groups.performances]: [occupancy, single(page('production'), ProductionPage), prices],
+  [groups.audience]: [customers, single(page('first-visits')), attendance],
+  [groups.accounting]: [
+    single(page('day'), DayPage),
+    refunds,
+    { ...single(page('bookings'), BookingsPage), isOfWholeVenue: true },
+    { ...single(page('tax'), TaxPage), isOfWholeVenue: true },
+    { ...single(page('statement'), StatementPage), opensUnfiltered: true },
+  ],
+}
+
+/** Reports that are not in the sidebar. Saved addresses and Search open them as plain tables. */
+const unlisted = (['by-terminal', 'load', 'abandoned', 'seats', 'settlement'] as const).map(path =>
+  single(page(path)),
+)
+
+export const views = [...Object.values(sidebar).flat(), ...unlisted]
+
+/** Saved addresses whose content is now part of another page. */
+const movedTo = new Map([
+  ['pace', 'production'],
+  ['hall-plan', 'prices'],
+])
+
+/** The view and page at `/reports/PATH`, or undefined if there is none. */
+export function pageAt(given: string, asked: ReportSelection) {
+  const path = movedTo.get(given) ?? given
+  const rows = rowKindOf(asked)
+  return views
+    .flatMap(view => view.pages.map(page => ({ view, page })))
+    .find(({ page }) => page.path === path && (page.rows ?? rows) === rows)
+}

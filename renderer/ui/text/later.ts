@@ -71,6 +71,7 @@ export const {
   toDecideText,
   trainingText,
   updatesText,
+  viewsText,
   visitorsText,
   typingText,
   seasonsText,

@@ -43,7 +43,6 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
     who,
     today,
     period,
-    hasPeriod,
     filter,
     answer,
     rows: rowsOf(answer, 'customers'),

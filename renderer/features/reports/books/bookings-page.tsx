@@ -4,7 +4,7 @@ import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { DataTableColumn } from '../../../ui/table'
 import { format } from '../../../ui/text'
-import { exportText, accountsText as text } from '../../../ui/text/later'
+import { booksText, exportText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { dayText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
@@ -73,9 +73,9 @@ const columnsIn = (currency: string): DataTableColumn<JournalLine & { n: number;
     cell: line => <Noted main={line.text} note={`${line.account} ${line.accountName}`} />,
   },
   { id: 'rate', title: text.columns.rate, align: 'end', cell: line => rateText(line.basisPoints, format) },
-  moneyColumn(text.columns.net, currency, line => line.netMinor),
-  moneyColumn(text.columns.tax, currency, line => line.taxMinor || undefined),
-  moneyColumn(text.columns.gross, currency, line => line.amountMinor),
+  moneyColumn(booksText.headings.withoutTax, currency, line => line.netMinor),
+  moneyColumn(booksText.headings.taxAmount, currency, line => line.taxMinor || undefined),
+  moneyColumn(booksText.headings.withTax, currency, line => line.amountMinor),
 ]
 
 const Noted = ({ main, note }: { main: string; note: string }) => (

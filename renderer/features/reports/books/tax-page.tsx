@@ -9,6 +9,7 @@ import { format } from '../../../ui/text'
 import { catalogueOf } from '../../../ui/text/language'
 import { booksText, accountsText as text } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { FigureName } from '../figure-name'
 import { moneyText } from '../rules/value-text'
 import { TableCard } from '../table/table-card'
 import { rowsOf } from '../use-reports'
@@ -57,7 +58,7 @@ export function TaxPage() {
             title={booksText.reports.tax.sheet}
             columns={headings.map((title, at) => ({
               id: title,
-              title,
+              title: <FigureName name={title} />,
               align: at === 0 ? 'start' : 'end',
               cell: line => (line === lines.at(-1) ? <strong>{line[at]}</strong> : line[at]),
             }))}

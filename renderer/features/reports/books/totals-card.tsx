@@ -2,7 +2,7 @@ import { sumOf } from '#shared/drawers/settlement'
 import type { ChartOfAccounts } from '#shared/reports/accounts'
 import { totalsByAccount } from '#shared/reports/journal'
 import { format } from '../../../ui/text'
-import { exportText, accountsText as text } from '../../../ui/text/later'
+import { booksText, exportText, accountsText as text } from '../../../ui/text/later'
 import type { ReportRow } from '../rules/table'
 import { moneyColumn, TableCard } from '../table/table-card'
 
@@ -28,9 +28,9 @@ export function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAc
           className: 'wrap-anywhere',
           cell: row => (row === total ? <strong>{row.accountName}</strong> : row.accountName),
         },
-        moneyColumn(text.columns.net, currency, row => row.amountMinor - row.taxMinor),
-        moneyColumn(text.columns.tax, currency, row => row.taxMinor || undefined),
-        moneyColumn(text.columns.gross, currency, row => row.amountMinor),
+        moneyColumn(booksText.headings.withoutTax, currency, row => row.amountMinor - row.taxMinor),
+        moneyColumn(booksText.headings.taxAmount, currency, row => row.taxMinor || undefined),
+        moneyColumn(booksText.headings.withTax, currency, row => row.amountMinor),
       ]}
       rows={[...totals, total]}
       rowKey={row => row.key}

@@ -5,10 +5,10 @@ import { chartOf } from './chart-data'
 const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
 const until = '2026-11-20'
 
-function drawn(name: keyof typeof reportPages, rows: (string | number)[][], before?: (string | number)[][]) {
+function drawn(name: keyof typeof reportPages, rows: (string | number)[][]) {
   const { chart: plan } = reportPages[name]
   if (!plan) throw new Error(`${name} has no chart`)
-  return chartOf({ name, plan, rows, before, until, told })
+  return chartOf({ name, plan, rows, until, told })
 }
 
 describe('a daily line chart', () => {
@@ -18,36 +18,6 @@ describe('a daily line chart', () => {
       ['2026-11-19', 1, 700, 0, 0, 700],
     ])
     expect(chart).toMatchObject({ points: [500, 0, 700, 0].map(value => ({ value })) })
-  })
-})
-
-describe('the pace of an event', () => {
-  it('stays flat on days without sales, and ends today', () => {
-    const now = [
-      [9, 10, 0.1],
-      [6, 40, 0.4],
-    ]
-    const last = [
-      [8, 20, 0.2],
-      [4, 60, 0.6],
-    ]
-    expect(drawn('pace', now, last)).toMatchObject({
-      points: [
-        { label: '9', value: 0.1, before: 0 },
-        { label: '8', value: 0.1, before: 0.2 },
-        { label: '7', value: 0.1, before: 0.2 },
-        { label: '6', value: 0.4, before: 0.2 },
-        { label: '5', value: null, before: 0.2 },
-        { label: '4', value: null, before: 0.6 },
-      ],
-    })
-  })
-})
-
-describe('hourly columns', () => {
-  it('end with the hours after midnight', () => {
-    const rows = [1, 4, 19].map(hour => [hour, hour, 0, 0, 0])
-    expect(drawn('load', rows)).toMatchObject({ points: [4, 19, 1].map(value => ({ value })) })
   })
 })
 
@@ -66,12 +36,13 @@ describe('bars', () => {
   })
 })
 
-it('starts the busy hours chart at the start of the business day', () => {
+it('ranks the busiest hours, regardless of the table’s order', () => {
   const chart = drawn('by-hour', [
     [5, 1, 3, 900],
     [5, 22, 8, 2_400],
+    [6, 22, 5, 1_500],
   ])
-  expect(chart).toMatchObject({ hours: [22, 23, 0, 1], description: 'Busiest: Fri 22–23, 8 tickets' })
+  expect(chart?.description).toBe('Tickets sold: Fri, 22:00 8, Sat, 22:00 5, Fri, 01:00 3.')
 })
 
 describe('availability', () => {
@@ -101,9 +72,4 @@ describe('availability', () => {
       ],
     })
   })
-})
-
-it('charts a date’s highest-earning prices, regardless of the table’s order', () => {
-  const rows = Array.from({ length: 12 }, (_, n) => [`Zone ${n}`, 'Adult', 1, 0, 0, 0, 0, n, 0, 0, 0, ''])
-  expect(drawn('settlement', rows)).toMatchObject({ points: { 0: { value: 11 }, 9: { value: 2 } } })
 })

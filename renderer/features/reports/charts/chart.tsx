@@ -3,9 +3,9 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { classes } from '../../../ui/classes'
 import { useIsPrinting } from '../../../ui/use-printing'
-import type { ChartData } from './chart-data'
+import type { Points } from './chart-data'
+import { ChartTable } from './chart-table'
 import { init } from './echarts'
-import { hrefAt, leadsOn } from './leads-at'
 import { useLook } from './look'
 import { optionOf } from './options'
 
@@ -18,8 +18,8 @@ const onPaper = classes(
 /** The printed width of a wide chart, in pixels. An A4 page fits 668, so the text shrinks a little but stays readable. */
 const paperWidth = 800
 
-/** A chart that fills the available width. Screen readers get its description, and the report page has its data table. */
-export function Chart({ data, height }: { data: ChartData; height: number }) {
+/** A chart that fills the available width. A click opens the rows behind a point, and screen readers get a table. */
+export function Chart({ data, height }: { data: Points; height: number }) {
   const box = useRef<HTMLDivElement>(null)
   const [chart, setChart] = useState<EChartsType>()
   const [width, setWidth] = useState(0)
@@ -56,7 +56,7 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
     // A line or a short bar is hard to hit, so a point's whole column or row is clickable.
     const open = ({ offsetX, offsetY }: { offsetX: number; offsetY: number }) => {
       const value = chart.convertFromPixel({ seriesIndex: 0 }, [offsetX, offsetY])
-      const href = hrefAt(data, { dataIndex: value[data.as === 'bars' ? 1 : 0] ?? -1, value })
+      const href = data.points[value[data.as === 'bars' ? 1 : 0] ?? -1]?.href
       if (href !== undefined) navigate(href)
     }
     chart.getZr().on('click', open)
@@ -66,16 +66,19 @@ export function Chart({ data, height }: { data: ChartData; height: number }) {
   }, [chart, data, navigate])
 
   return (
-    <div
-      ref={box}
-      role="img"
-      aria-label={data.description}
-      className={classes(
-        'min-w-0',
-        onPaper,
-        leadsOn(data) ? '[&>div]:cursor-pointer!' : '[&>div]:cursor-default!',
-      )}
-      style={{ height }}
-    />
+    <div className="relative min-w-0">
+      <div
+        ref={box}
+        role="img"
+        aria-label={data.description}
+        className={classes(
+          'min-w-0',
+          onPaper,
+          data.points.some(({ href }) => href) ? '[&>div]:cursor-pointer!' : '[&>div]:cursor-default!',
+        )}
+        style={{ height }}
+      />
+      <ChartTable data={data} />
+    </div>
   )
 }

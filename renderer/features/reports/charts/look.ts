@@ -13,9 +13,6 @@ export interface ChartTheme {
   /** The colour of the comparison series. */
   before: string
   target: string
-  /** Shades from lowest to highest value. Each contrasts more with the background, so they also work in greyscale. */
-  steps: readonly string[]
-  none: string
   font: string
 }
 
@@ -28,11 +25,9 @@ export function readLook(): ChartTheme {
     inkFaint: color('ink-faint'),
     line: color('line'),
     surface: color('surface'),
-    none: color('hover'),
     accent: color('accent-fill'),
     before: color('line-control'),
     target: color('ok'),
-    steps: ['accent-soft', 'accent-line', 'accent-fill'].map(color),
     font: getComputedStyle(document.body).fontFamily,
   }
 }

@@ -1,10 +1,9 @@
 import type { ReportName, TableColumn } from '#shared/reports/reports'
-import type { ReportValue } from '#shared/reports/value'
 import type { ChartPlan } from '../pages'
 import { marked } from '../rules/choices'
-import { columnOf, inUsualOrder, type ReportRow, sortRows } from '../rules/table'
+import { eachDay } from '../rules/days'
+import { columnOf, type ReportRow, sortRows } from '../rules/table'
 import { type ValueFormatContext, valueText } from '../rules/value-text'
-import { everyDay, everyDayToGo } from './gaps'
 import { labelsOf } from './labels'
 
 /** One bar, or one point of a line. */
@@ -30,11 +29,10 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   const by = plan.by.map(key => columnOf(name, key))
   const [first] = by
   if (plan.as !== 'bars' && first?.kind === 'day') return days(source, first, value)
-  if (plan.as === 'line' && first) return daysToGo(source, first, value)
   const labelOf = labelsOf(name, by, rows, told)
   const earlier = before && new Map(before.map(row => [labelOf(row), Number(row[value.at])]))
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
-  const shown = whole || plan.isRanked ? sortRows(rows, value, 'descending') : inUsualOrder(name, rows, told)
+  const shown = whole || plan.isRanked ? sortRows(rows, value, 'descending') : rows
   return shown.map(row => {
     const label = labelOf(row)
     return {
@@ -47,38 +45,18 @@ export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] 
   })
 }
 
+/** A day without sales has no row, and is drawn as 0. */
 function days({ rows, until, told, hrefOf }: ChartSource, by: TableColumn, value: TableColumn): ChartPoint[] {
-  const sold = everyDay(valuesBy<string>(rows, by, value), until)
-  const links = new Map(rows.map(row => [row[by.at], hrefOf?.(row)]))
-  return sold.map(([day, amount]) => ({
-    label: valueText(day, 'day', told),
-    value: amount,
-    href: links.get(day),
-  }))
+  const rowOf = new Map(rows.map(row => [row[by.at], row]))
+  return eachDay({ from: String(rows[0]?.[by.at]), until }).map(day => {
+    const row = rowOf.get(day)
+    return {
+      label: valueText(day, 'day', told),
+      value: Number(row?.[value.at] ?? 0),
+      href: row && hrefOf?.(row),
+    }
+  })
 }
-
-function daysToGo(
-  { rows, before = [], hrefOf }: ChartSource,
-  by: TableColumn,
-  value: TableColumn,
-): ChartPoint[] {
-  const sold = valuesBy<number>(rows, by, value)
-  const earlier = valuesBy<number>(before, by, value)
-  const href = rows[0] && hrefOf?.(rows[0])
-  const known = [...sold.keys(), ...earlier.keys()]
-  const from = Math.max(...known)
-  const to = Math.min(...known)
-  const then = earlier.size > 0 ? everyDayToGo(earlier, from, to) : undefined
-  return everyDayToGo(sold, from, to).map((amount, at) => ({
-    label: `${from - at}`,
-    value: amount,
-    href,
-    ...(then && { before: then[at] ?? null }),
-  }))
-}
-
-const valuesBy = <Key extends ReportValue>(rows: readonly ReportRow[], by: TableColumn, value: TableColumn) =>
-  new Map(rows.map(row => [row[by.at] as Key, Number(row[value.at])]))
 
 export interface ChartSource {
   name: ReportName

@@ -1,38 +1,29 @@
 import { reportsText } from '../../../ui/text/later'
-import type { ChartData } from './chart-data'
-
-/** Where the pointer is, as ECharts reports it. */
-interface Pointed {
-  dataIndex: number
-  value: unknown
-}
+import type { Points } from './chart-data'
+import type { ChartPoint } from './points'
 
 /** The tooltip, built as an element so that event names are never parsed as markup. */
-export function tipOf(data: ChartData, params: unknown): HTMLElement {
-  const [pointed] = [params].flat() as Pointed[]
-  const [name = '', value = '', ...more] = wordsOf(data, pointed)
+export function tipOf(data: Points, params: unknown): HTMLElement | string {
+  const [pointed] = [params].flat() as { dataIndex: number }[]
+  const point = data.points[pointed?.dataIndex ?? 0]
+  if (!point) return ''
   const tip = document.createElement('div')
   tip.className = 'grid gap-0.5 rounded-control border border-line bg-surface px-2.5 py-1.5 shadow-floating'
   tip.append(
-    line('text-ink-soft text-meta', name),
-    line('figures text-ink text-label', value),
-    ...more.map(words => line('figures text-ink-faint text-meta', words)),
+    line('text-ink-soft text-meta', point.label),
+    line('figures text-ink text-label', pointText(data, point)),
+    ...notesOf(data, point).map(words => line('figures text-ink-faint text-meta', words)),
+    line('text-accent text-meta empty:hidden', point.href ? reportsText.chart.opens : ''),
   )
   return tip
 }
 
-function wordsOf(data: ChartData, pointed: Pointed | undefined): string[] {
-  if (data.as === 'heat') {
-    const [at = 0, day = 0, sold = 0] = [pointed?.value].flat() as number[]
-    const hour = data.hours[at] ?? 0
-    return [reportsText.chart.hour(day + 1, hour), data.exact(sold)]
-  }
-  const point = data.points[pointed?.dataIndex ?? 0]
-  if (!point) return []
-  const { label, value, before, whole, target, note } = point
+export const pointText = (data: Points, { value }: ChartPoint) =>
+  value === null ? reportsText.chart.notYet : data.exact(value)
+
+/** What there is to say about a point besides its value. */
+export function notesOf(data: Points, { before, whole, target, note }: ChartPoint): string[] {
   return [
-    data.by ? `${data.by}: ${label}` : label,
-    value === null ? reportsText.chart.notYet : data.exact(value),
     ...(note ? [note] : []),
     ...(target === undefined ? [] : [reportsText.target.of(data.exact(target))]),
     ...(whole === undefined ? [] : [reportsText.chart.of(data.exact(whole))]),

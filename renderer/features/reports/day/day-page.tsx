@@ -13,7 +13,9 @@ import { OwedCard } from '../books/owed-card'
 import { CurrencyField } from '../filter/currency-field'
 import { DayField } from '../filter/day-field'
 import { OnDayWithSales } from '../on-day-with-sales'
+import { useOpenPage } from '../open-page'
 import { pathOf } from '../pages'
+import { frameLook } from '../report-frame'
 import { ReportHead } from '../report-head'
 import { addressOf } from '../rules/asked'
 import { daysOf, plusDays, type ReportPeriod } from '../rules/days'
@@ -65,7 +67,7 @@ function ChosenDay({ opening }: { opening: ReportPeriod }) {
   if (!drawers) return null
   const currency = asked.currency ?? drawers.currency
   return (
-    <div className="grid h-full min-h-0 min-w-0 auto-rows-max grid-cols-1 gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
+    <div className={frameLook}>
       <fieldset className="order-2 flex items-center gap-2 print:hidden">
         <legend className="sr-only">{text.day}</legend>
         <IconButton label={text.earlier} onClick={earlier}>
@@ -96,7 +98,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
   usePageKeys({ 'Alt+P': print })
   return (
     <>
-      <ReportHead title={text.title} about={text.about} when={dayAndYear(of, 'UTC')}>
+      <ReportHead {...useOpenPage().text} when={dayAndYear(of, 'UTC')}>
         <CurrencyField currency={currency} currencies={[currency, ...(page?.currencies ?? [])]} />
         <Stamp page={page} isWaiting={!day && state.status !== 'failed'} onAgain={again} />
         <Button keys="Alt+P" className="print:hidden" onClick={print}>
@@ -104,7 +106,7 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
         </Button>
       </ReportHead>
       {/* Use block layout for printing, because Chromium overlaps grid rows after a page break. */}
-      <div className="order-3 grid grid-cols-1 gap-3 print:block print:space-y-3">
+      <div className="order-3 grid shrink-0 grid-cols-1 gap-3 print:block print:space-y-3">
         <FailureCallout state={state} />
         {day && (
           <>

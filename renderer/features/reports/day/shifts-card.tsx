@@ -12,7 +12,7 @@ import { Tag } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { closedShiftPath, drawerPath } from '../../../ui/paths'
 import type { DataTableColumn } from '../../../ui/table'
-import { dayPageText, drawerPaperText } from '../../../ui/text/later'
+import { booksText, dayPageText, drawerPaperText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
@@ -101,9 +101,9 @@ export function ShiftsCard(props: {
   }
   const columns: DataTableColumn<ShiftTableLine>[] = [
     { id: 'shift', title: text.shift, cell: line => line.name },
-    moneyColumn(text.taken, currency, line => line.takenMinor),
-    moneyColumn(text.counted, currency, line => line.countedMinor),
-    moneyColumn(dayPageText.difference, currency, line => line.offMinor, 'text-danger'),
+    moneyColumn(booksText.headings.shiftPayments, currency, line => line.takenMinor),
+    moneyColumn(booksText.headings.cashCounted, currency, line => line.countedMinor),
+    moneyColumn(booksText.headings.cashDifference, currency, line => line.offMinor, 'text-danger'),
     { id: 'status', title: text.status, align: 'end', cell: line => line.status },
   ]
   const shifts = [

@@ -40,9 +40,9 @@ export function CardsCard({ day }: { day: ReconciliationDay }) {
       title={text.cards.title}
       columns={[
         { ...till, cell: row => <TillWithTerminal day={day} {...row} /> },
-        moneyColumn(text.cards.booked, currency, row => row.amountMinor - (row.laterMinor ?? 0)),
-        moneyColumn(text.cards.machine, currency, row => row.machineMinor),
-        moneyColumn(text.difference, currency, machineDifferenceOf, 'text-danger'),
+        moneyColumn(headings.cardsRecorded, currency, row => row.amountMinor - (row.laterMinor ?? 0)),
+        moneyColumn(headings.cardTerminalTotal, currency, row => row.machineMinor),
+        moneyColumn(headings.cardDifference, currency, machineDifferenceOf, 'text-danger'),
       ]}
       rows={cardsByTill(day)}
       rowKey={row => row.terminalId}

@@ -1,22 +1,23 @@
-import { dayPageText } from '../../../ui/text/later'
-import { Tiles } from '../../../ui/tiles'
+import { booksText, dayPageText } from '../../../ui/text/later'
+import { FigureTiles } from '../figure-tiles'
 import { moneyText } from '../rules/value-text'
 import { type ReconciliationDay, totalsOf } from './figures'
 
 const text = dayPageText.totals
+const { headings } = booksText
 
 export function Totals({ day }: { day: ReconciliationDay }) {
   const { allMinor, cashMinor, cardMinor, giftMinor, agencyMinor, differenceMinor } = totalsOf(day)
   const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
   return (
     <>
-      <Tiles
+      <FigureTiles
         tiles={[
-          tile(text.all, allMinor),
-          tile(text.cash, cashMinor),
-          tile(text.cards, cardMinor),
-          tile(text.other, allMinor - cashMinor - cardMinor),
-          { ...tile(text.difference, differenceMinor), isBad: differenceMinor !== 0 },
+          tile(headings.received, allMinor),
+          tile(headings.cashReceived, cashMinor),
+          tile(headings.cardsReceived, cardMinor),
+          tile(headings.otherReceived, allMinor - cashMinor - cardMinor),
+          { ...tile(headings.cashDifference, differenceMinor), isBad: differenceMinor !== 0 },
         ]}
       />
       {agencyMinor !== 0 && (

@@ -25,9 +25,10 @@ import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, exportText, reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { type ChartData, cutOf } from '../charts/chart-data'
+import type { Points } from '../charts/chart-data'
 import type { ChartLegendProps } from '../charts/legend'
 import { useChoices } from '../filter/use-choices'
+import { useOpenPage } from '../open-page'
 import type { ReportSelection } from '../rules/asked'
 import { marksIn } from '../rules/choices'
 import type { Days } from '../rules/days'
@@ -53,8 +54,8 @@ export interface ExportMenuProps {
   /** Absent if the report shows the current state instead of a period. */
   days: Days | undefined
   event?: string | undefined
-  chart: ChartData | undefined
-  /** The legend for a chart that compares two performances. */
+  chart?: Points | undefined
+  /** The legend for a chart that compares two series. */
   legend?: ChartLegendProps | undefined
   told: ValueFormatContext
 }
@@ -68,6 +69,7 @@ const painted = () => new Promise(resolve => requestAnimationFrame(() => request
 /** Exports the page's report as a table or an image, or prints it. */
 export function ExportMenu(props: ExportMenuProps) {
   const { page, name, pageName = name, when, event, days, chart, legend, told } = props
+  const { title } = useOpenPage().text
   const [asked] = useAsked()
   const choices = useChoices()
   const [isMaking, setMaking] = useState(false)
@@ -102,11 +104,11 @@ export function ExportMenu(props: ExportMenuProps) {
   )
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
-  const picture = (data: ChartData) =>
+  const picture = (data: Points) =>
     pictureOf(
       data,
-      booksText.reports[pageName].question,
-      [data.figure, venue, when, cutOf(data), booksText.stamp(dayAndYear(at, told.timeZone))]
+      title,
+      [data.figure, venue, when, data.cut, booksText.stamp(dayAndYear(at, told.timeZone))]
         .filter(Boolean)
         .join(' · '),
       legend,

@@ -1,4 +1,4 @@
-import type { ChartData } from '../charts/chart-data'
+import type { Points } from '../charts/chart-data'
 import { init } from '../charts/echarts'
 import type { ChartLegendProps } from '../charts/legend'
 import { type ChartTheme, readLook } from '../charts/look'
@@ -11,7 +11,7 @@ const margin = 24
 
 /** Renders a chart as a self-contained image that makes sense without its page. */
 export function pictureOf(
-  data: ChartData,
+  data: Points,
   title: string,
   subtitle: string,
   legend?: ChartLegendProps,

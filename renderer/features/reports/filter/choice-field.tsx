@@ -58,7 +58,7 @@ export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceF
       limit={mostListed}
       autoHighlight
     >
-      <div title={chosen?.label} className={classes('relative', isShort ? 'w-52' : 'w-72')}>
+      <div title={chosen?.label} className={classes('relative', isShort ? 'w-52' : 'w-64')}>
         <Combobox.Input
           ref={input}
           aria-label={label}

@@ -5,8 +5,8 @@ import { reportsText } from '../../../ui/text/later'
 import type { ReportSelection } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
 import type { NamedPeriod } from '../rules/days'
+import { ChoiceField } from './choice-field'
 import { CurrencyField } from './currency-field'
-import { EventField } from './event-field'
 import { Narrowed } from './narrowed'
 import { PeriodField } from './period-field'
 import { ProductionField } from './production-field'
@@ -68,13 +68,13 @@ export function FilterBar({
         />
       )}
       {production && production.dates.length > 1 && (
-        <EventField
+        <ChoiceField
           isShort
           label={text.date}
           none={text.allDates(production.dates.length)}
-          events={production.dates}
-          eventId={asked.eventId}
-          onEvent={eventId =>
+          choices={production.dates.map(({ eventId, when }) => ({ id: eventId, name: when, label: when }))}
+          id={asked.eventId}
+          onId={eventId =>
             onAsk({ ...anyProduction, productionId: production.productionId, ...(eventId && { eventId }) })
           }
         />

@@ -1,8 +1,6 @@
-import { Card } from '../../../ui/card'
-import { runsText } from '../../../ui/text/later'
-import { Chart } from '../charts/chart'
+import { ChartCard } from '../charts/chart-card'
+import { useOpenPage } from '../open-page'
 import { figureChart } from '../production/figure-chart'
-import { figureName } from '../production/figure-field'
 import { RunFrame } from '../production/run-frame'
 import { ordersOf } from '../production/runs'
 import { useRun } from '../production/use-run'
@@ -12,18 +10,16 @@ import { rowsOf, useReports } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 import { demandIn } from './demand'
 
-export const ZonesPage = () => <PricesPage name="run-zones" by="zone" />
-export const PriceTypesPage = () => <PricesPage name="run-prices" by="priceName" />
-export const WeekdaysPage = () => <PricesPage name="run-weekdays" by="playsOn" />
+/** The report at each path, and the column that labels its rows, which is also the filter for their orders. */
+const groupings = {
+  prices: ['run-zones', 'zone'],
+  'price-types': ['run-prices', 'priceName'],
+  weekdays: ['run-weekdays', 'playsOn'],
+} as const
 
-/** In pixels. */
-const barHeight = 32
-
-/**
- * A run's share sold and average price, side by side.
- * @param by the column that labels a row, which is also the filter field used to find its orders
- */
-function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' | 'priceName' | 'playsOn' }) {
+/** A run's share sold and average price, side by side. */
+export function PricesPage() {
+  const [name, by] = groupings[useOpenPage().path as keyof typeof groupings]
   const chosen = useRun()
   const { run, told, about } = chosen
   const { day: today } = useVenueMoment()
@@ -40,25 +36,18 @@ function PricesPage({ name, by }: { name: keyof typeof runsText.by; by: 'zone' |
       ...(column.kind === 'share' && { whole: 1 }),
       href: hrefOf(row),
     }))
-    return {
-      title: runsText.by[name](figureName(name, key)),
-      data: figureChart('bars', column, points, told),
-    }
+    return figureChart('bars', column, points, told)
   })
   return (
-    <RunFrame {...{ name, chosen, read, hrefOf }} chart={charts[0]?.data}>
+    <RunFrame {...{ name, chosen, read, hrefOf }} chart={charts[0]}>
       {name !== 'run-prices' && (
         <p className="shrink-0 rounded-card bg-accent-soft px-4 py-2.5">
           {demandIn(name, rows, labelOf, run && run.lastNight < today)}
         </p>
       )}
-      <div className="grid shrink-0 grid-cols-2 gap-2.5">
-        {charts.map(({ title, data }) => (
-          <Card key={title} title={title} className="min-w-0 print:break-inside-avoid print:shadow-none">
-            <div className="px-4 py-2.5">
-              <Chart data={data} height={rows.length * barHeight} />
-            </div>
-          </Card>
+      <div className="grid shrink-0 grid-cols-2 gap-3">
+        {charts.map(chart => (
+          <ChartCard key={chart.figure} chart={chart} />
         ))}
       </div>
     </RunFrame>

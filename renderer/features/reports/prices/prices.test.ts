@@ -1,11 +1,8 @@
 import { expect, it } from 'vitest'
 import { sheetOf } from '#shared/reports/report-sheet'
-import { planOf } from '../../../seat-plan/plan'
-import { hallSection } from '../../../testing/hall'
 import { catalogueOf } from '../../../ui/text/language'
 import { csvOf } from '../export/csv'
 import { demandIn } from './demand'
-import { figuresOn, plansOf, shadesOf } from './seat-figures'
 
 const zone = (name: string, places: number, sold: number) => [
   name,
@@ -21,11 +18,11 @@ const zone = (name: string, places: number, sold: number) => [
 
 it.each([
   [90, 10, /Front is well ahead at 90%.*Back lags at 10%/],
-  [55, 45, /Nothing here is far/],
-  [100, 100, /91% sold. With so few places left, all its prices may bear a rise.$/],
+  [55, 45, /fairly even/],
+  [100, 100, /91% sold. With so few seats left, you could raise all its prices.$/],
   [24, 6, /sold. Back lags at 6%/],
-  [9, 0, /Too little/],
-  [19, 0, /Too little/],
+  [9, 0, /Too few/],
+  [19, 0, /Too few/],
 ])('assesses zones that sold %i and %i of 100, and ignores a two-seat box', (front, back, words) => {
   const rows = [zone('Box', 2, 2), zone('Front', 100, front), zone('Back', 100, back), zone('no-zone', 20, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name))).toMatch(words)
@@ -39,30 +36,8 @@ it('names all zones in a tie', () => {
 it('gives advice for next time when a run is over', () => {
   const rows = [zone('Front', 100, 60), zone('Back', 100, 0)]
   expect(demandIn('run-zones', rows, ([name]) => String(name), true)).toMatch(
-    /^The run is over, and was 30% sold. For next/,
+    /^The run has ended and was 30% sold. For next/,
   )
-})
-
-it('shades each seat using only the dates on its plan when it was on sale', () => {
-  const plan = planOf(
-    [{ areaId: 'hall', section: hallSection({ sectionId: 'hall', rows: [4], at: [0, 0] }) }],
-    [],
-  )
-  const [usual = [], other] = plansOf([
-    ['fri', '', 4, 'hall', '[[0,2,2,1,3000],[1,4,1,0,1000],[2,0,0,0,0],[9,4,1,0,1]]'],
-    ['sat', '', 1, 'hall', '[]'],
-  ]).map(row => figuresOn(plan, row))
-  expect(usual).toMatchObject([
-    { full: 1, average: 30_00 },
-    { full: 0.25 },
-    { dates: 0 },
-    { dates: 4, sold: 0 },
-  ])
-  expect(other?.[0]).toMatchObject({ dates: 1, sold: 0 })
-  expect(shadesOf(usual, 'average').steps).toEqual([
-    { shade: 0, seats: 1, range: [30_00, 30_00] },
-    { shade: 4, seats: 1, range: [10_00, 10_00] },
-  ])
 })
 
 it.each(['run-zones', 'run-prices'] as const)('exports a name with = in %s as text', async name => {

@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
-import { Card } from '../../../ui/card'
+import { Select } from '../../../ui/select'
 import { reportsText, runsText } from '../../../ui/text/later'
-import { Chart } from '../charts/chart'
+import { ChartCard } from '../charts/chart-card'
 import { Legend } from '../charts/legend'
 import { ProductionField } from '../filter/production-field'
 import { useAsked } from '../use-asked'
 import { rowsOf, useReports } from '../use-reports'
-import { FigureField, figureName } from './figure-field'
+import type { PaceFigure } from './pace'
 import { RunFigures } from './run-figures'
 import { RunFrame } from './run-frame'
 import { mostAlike, ordersOf, runOf, runsBefore } from './runs'
@@ -25,11 +25,12 @@ export function ProductionPage() {
     const ids = new Set(earlier.map(run => run.productionId))
     return productions.filter(production => ids.has(production.productionId))
   }, [earlier, productions])
+  // A saved address may name one of the other production's dates.
+  const against =
+    productions.find(({ dates }) => dates.some(date => date.eventId === asked.against))?.productionId ??
+    asked.against
   const other =
-    run &&
-    (asked.against === undefined
-      ? mostAlike(earlier, run, today)
-      : runOf(earlier, asked.against, run.currency))
+    run && (against === undefined ? mostAlike(earlier, run, today) : runOf(earlier, against, run.currency))
   const read = useReports([...about(run, 'run-dates', 'run-pace'), ...about(other, 'run-pace')])
   const { chart, sentences, field } = usePace(chosen, other, read.pages)
   const legend = run && other && { now: labelOf(run), before: labelOf(other) }
@@ -56,12 +57,14 @@ export function ProductionPage() {
       }
     >
       <RunFigures rows={rowsOf(read.pages?.[0], 'run-dates')} told={told} />
-      <Card
-        title={text.title(figureName('run-pace', field.value))}
-        aside={<FigureField name="run-pace" {...field} />}
-        className="shrink-0 print:break-inside-avoid print:shadow-none"
-      >
-        <div className="px-4 py-2.5">
+      <ChartCard
+        chart={chart}
+        aside={
+          <div className="print:hidden">
+            <Select<PaceFigure> label={runsText.figure} labelShown={false} size="small" {...field} />
+          </div>
+        }
+        note={
           <div className="flex flex-wrap items-center justify-between gap-x-4">
             <p>
               {earlier.length === 0
@@ -72,9 +75,8 @@ export function ProductionPage() {
             </p>
             {legend && <Legend {...legend} />}
           </div>
-          <Chart data={chart} height={170} />
-        </div>
-      </Card>
+        }
+      />
     </RunFrame>
   )
 }

@@ -1,15 +1,15 @@
 import { useMemo, useState } from 'react'
 import type { ReportPage } from '#shared/reports/contract'
 import { runsText } from '../../../ui/text/later'
-import { columnOf } from '../rules/table'
+import { columnName, columnOf } from '../rules/table'
 import { rowsOf } from '../use-reports'
 import { figureChart } from './figure-chart'
-import { figureName } from './figure-field'
 import { type PaceFigure, paceFigures, pacePoints, paceStatusOn } from './pace'
 import type { ProductionRun } from './runs'
 import type { ChosenRun } from './use-run'
 
 const text = runsText.pace
+const nameOf = (figure: PaceFigure) => columnName(columnOf('run-pace', figure))
 
 /**
  * Provides the chart of running totals, its figure selector and a summary of the run's progress.
@@ -40,10 +40,11 @@ export function usePace(
   const sentences = isForeign ? [text.otherCurrency(other.currency)] : []
   if (latest && other) {
     const [now, then] = [chart.exact(latest.value ?? 0), chart.exact(latest.before ?? 0)]
-    if (figure !== 'full') sentences.unshift(text.totals(figureName('run-pace', figure), now, then))
+    if (figure !== 'full') sentences.unshift(text.totals(nameOf(figure), now, then))
     sentences.unshift(
       paceStatusOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')),
     )
   }
-  return { chart, sentences, field: { figures, value: figure, onValue } }
+  const options = figures.map(value => ({ value, label: nameOf(value) }))
+  return { chart, sentences, field: { options, value: figure, onValue } }
 }

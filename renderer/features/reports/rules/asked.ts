@@ -15,7 +15,7 @@ export const rowKinds = ['productions', 'dates'] as const
 export interface ReportSelection extends Pick<ReportFilter, ReportFilterKey> {
   /** If omitted, the page's default period is used. */
   period?: ReportPeriod
-  /** The event to compare with. An empty string means no comparison, and undefined means the most recent similar event. */
+  /** The production to compare with. An empty string means no comparison, and undefined means the most similar one. */
   against?: string
   /** Defaults to productions, or to dates if a production is selected. */
   rows?: (typeof rowKinds)[number]

@@ -41,8 +41,7 @@ it('shows a date beside every performance, and links every sales chart to its or
       if (columnsOf(name).some(({ heading }) => heading === 'event')) expect(keys, name).toContain('starts')
       if (!plan) continue
       expect(keys, name).toEqual(expect.arrayContaining([...plan.by, plan.value]))
-      if (view !== 'abandoned' && view !== 'first-visits')
-        expect(chartLink?.(keys), name).toMatch(/^\/reports\/orders/)
+      if (view !== 'first-visits') expect(chartLink?.(keys), name).toMatch(/^\/reports\/orders/)
     }
 })
 

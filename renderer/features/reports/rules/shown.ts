@@ -5,14 +5,18 @@ import { leadOf } from './leads'
 
 const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
 
+/** Reports have a row for each production, or for each date once a production is selected. */
+export const rowKindOf = ({ rows, productionId, eventId }: ReportSelection) =>
+  rows ?? (productionId || eventId ? 'dates' : 'productions')
+
 /**
  * Determines what a view shows: productions or their dates, the chart type, and the links for the rows and the chart.
  * @param asked the parameters, including the view's period
  */
-export function shownIn(view: PlainReport, { rows: wanted, ...asked }: ReportSelection) {
+export function shownIn(view: PlainReport, selection: ReportSelection) {
+  const { rows: _rows, ...asked } = selection
   const { shows = view, byProduction, chart, leadsTo, period, hasNoOrders } = reportPages[view]
-  const rows = wanted ?? (asked.productionId || asked.eventId ? 'dates' : 'productions')
-  const summed = rows === 'productions' && byProduction
+  const summed = rowKindOf(selection) === 'productions' && byProduction
   const name = summed || shows
   const ofDate = leadsTo && 'by' in leadsTo ? leadsTo.by : {}
   const by = summed
@@ -25,7 +29,6 @@ export function shownIn(view: PlainReport, { rows: wanted, ...asked }: ReportSel
     : leadOf(name, reportPages[view], isToOrders ? ofOrders : asked)
   return {
     name,
-    rows,
     plan: chart && summed ? { ...chart, by: chart.by.map(key => ofProduction[key] ?? key) } : chart,
     rowLink,
     chartLink: hasNoOrders ? rowLink : leadOf(name, { leadsTo: { report: 'orders', by } }, ofOrders),

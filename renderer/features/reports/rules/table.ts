@@ -1,4 +1,10 @@
-import { columnsOf, type ReportName, type TableColumn, valueInWords } from '#shared/reports/reports'
+import {
+  columnsOf,
+  nameOfColumn,
+  type ReportName,
+  type TableColumn,
+  valueInWords,
+} from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import { format, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
@@ -13,6 +19,9 @@ export function columnOf(name: ReportName, key: string): TableColumn {
   if (!column) throw new Error(`The report ${name} has no column ${key}`)
   return column
 }
+
+/** A column's name on screen. */
+export const columnName = (column: TableColumn) => nameOfColumn(column, booksText)
 
 /** A column's total. */
 export function sumOf(rows: readonly ReportRow[], { at }: TableColumn): number {

@@ -1,10 +1,11 @@
 import { markOfPaper, type SettlementDraft, sumOf } from '#shared/drawers/settlement'
 import { applyTerms } from '#shared/drawers/terms'
 import { language } from '../../../ui/text/language'
-import { statementText } from '../../../ui/text/later'
+import { booksText, statementText } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
 
 const text = statementText.sums
+const { headings } = booksText
 
 /** A `sum` is derived from the lines above it. An `aside` is shown for comparison and is not added. */
 type CalculationRow = [name: string, minor: number, look?: 'sum' | 'aside']
@@ -19,14 +20,14 @@ export function stepsToNet(papers: readonly SettlementDraft[]): CalculationRow[]
     fees === 0
       ? []
       : [
-          [text.paid, gross],
-          [text.fees, -fees],
+          [headings.kept, gross],
+          [headings.fees, -fees],
         ]
   return [
     ...steps,
-    [text.takings, gross - fees],
-    [text.tax, 0 - sumOf(lines, 'tax')],
-    [text.net, sumOf(lines, 'net'), 'sum'],
+    [headings.ticketSales, gross - fees],
+    [headings.taxInTickets, 0 - sumOf(lines, 'tax')],
+    [headings.net, sumOf(lines, 'net'), 'sum'],
   ]
 }
 

@@ -9,7 +9,9 @@ import { LockedCallout } from '../../../ui/locked-callout'
 import { statementText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { CurrencyField } from '../filter/currency-field'
+import { useOpenPage } from '../open-page'
 import { PrintButton } from '../print-button'
+import { frameLook } from '../report-frame'
 import { ReportHead } from '../report-head'
 import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
@@ -20,6 +22,7 @@ import { Settling } from './settling'
 
 /** The promoter's statement for a production or some of its dates, and the list of closed settlements. */
 export function StatementPage() {
+  const heading = useOpenPage().text
   const [{ currency }] = useAsked()
   const { day: today } = useVenueMoment()
   const filter = { from: today, until: today, currency }
@@ -47,7 +50,7 @@ export function StatementPage() {
     void stored.run()
   }
   return (
-    <div className="flex h-full min-h-0 min-w-0 flex-col gap-3 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
+    <div className={frameLook}>
       {closed && sheet ? (
         <ClosedSheet
           of={sheet}
@@ -57,7 +60,7 @@ export function StatementPage() {
         />
       ) : (
         <>
-          <ReportHead title={text.title} about={text.about} when={text.draft(dayAndYear(today, 'UTC'))}>
+          <ReportHead {...heading} when={text.draft(dayAndYear(today, 'UTC'))}>
             {page && <CurrencyField currency={page.currency} currencies={page.currencies} />}
             <Stamp page={page} isWaiting={isWaiting} onAgain={again} />
             <PrintButton />

@@ -1,5 +1,6 @@
 import type { SettlementDraft } from '#shared/drawers/settlement'
 import { classes } from '../../../ui/classes'
+import { FigureName } from '../figure-name'
 import { moneyText } from '../rules/value-text'
 import { stepsToDue, stepsToNet } from './calculation'
 
@@ -23,7 +24,9 @@ export function Sums({ of, before, lacksTerms }: SettlementTotalsProps) {
     <dl className="grid break-inside-avoid gap-1">
       {[...steps.entries()].map(([n, [name, minor, look]]) => (
         <div key={n} className={classes('flex justify-between gap-4', look && looks[look])}>
-          <dt className="wrap-anywhere">{name}</dt>
+          <dt className="wrap-anywhere">
+            <FigureName name={name} />
+          </dt>
           <dd className={classes('figures whitespace-nowrap', look === 'aside' && 'pr-24')}>
             {moneyText(minor, of.currency)}
           </dd>

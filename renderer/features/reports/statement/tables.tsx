@@ -3,6 +3,7 @@ import { sum } from '#shared/orders/worth'
 import { dayAndYear, timeOfDay } from '../../../ui/dates'
 import { count, named } from '../../../ui/text'
 import { booksText, statementText } from '../../../ui/text/later'
+import { FigureName } from '../figure-name'
 import { moneyText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { freeIn, paidIn, placesIn } from './places'
 import { useCancelled } from './use-cancelled'
@@ -37,7 +38,7 @@ function Summed<Row>({ title, rows, nameOf, columns, told }: TotalledTableProps<
           </th>
           {columns.map(([name]) => (
             <th key={name} scope="col" className="pl-3 text-right font-[550] text-ink-soft text-meta">
-              {name}
+              <FigureName name={name} />
             </th>
           ))}
         </tr>
@@ -75,9 +76,9 @@ export function Prices({ sales, told }: { sales: SettlementSales; told: ValueFor
         }
         columns={[
           [headings.freeTickets, 'count', freeIn],
-          [text.paidFor, 'count', paidIn],
-          [text.adjustments, 'money', price => price.takings - price.sold * price.each],
-          [statementText.sums.takings, 'money', price => price.takings],
+          [headings.paidTickets, 'count', paidIn],
+          [headings.priceChanges, 'money', price => price.takings - price.sold * price.each],
+          [headings.ticketSales, 'money', price => price.takings],
         ]}
       />
       {sales.capacity > 0 && <p>{text.places(placesIn(sales), kinds.join(', '))}</p>}
@@ -111,8 +112,8 @@ export function Dates({
       nameOf={line => [named(line.event), startOf(line, told), markOf(line)].filter(Boolean).join(' · ')}
       columns={[
         [headings.tickets, 'count', line => line.tickets],
-        [statementText.sums.takings, 'money', line => line.gross - line.fees],
-        [text.tax, 'money', line => line.tax],
+        [headings.ticketSales, 'money', line => line.gross - line.fees],
+        [headings.taxInTickets, 'money', line => line.tax],
         [headings.net, 'money', line => line.net],
       ]}
     />

@@ -16,6 +16,10 @@ import { useSorted } from './use-sorted'
 
 export interface ReportTableProps {
   name: ReportName
+  /** The table's name for screen readers. */
+  title?: string
+  /** The figures that columns hold, by key, where they differ from the report's definition. */
+  meanings?: Partial<Record<string, TableColumn['means']>> | undefined
   rows: readonly ReportRow[]
   told: ValueFormatContext
   /** Returns the URL that a row links to. */
@@ -24,12 +28,19 @@ export interface ReportTableProps {
 
 const rowHeight = 32
 /** A report's sortable rows with their totals. Only the visible rows are rendered. */
-export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTableProps) {
+export function ReportTable(props: ReportTableProps) {
+  const { name, title = booksText.reports[name].sheet, meanings, rows, told: ofPage, hrefOf } = props
   const scrollRef = useRef<HTMLElement>(null)
   const { sorted: shown, order, sortBy } = useSorted(name, rows, ofPage)
   const columns = useMemo(
-    () => shownColumnsOf(name).filter(({ isRare, at }) => !isRare || rows.some(row => row[at])),
-    [name, rows],
+    () =>
+      shownColumnsOf(name)
+        .filter(({ isRare, at }) => !isRare || rows.some(row => row[at]))
+        .map(column => {
+          const means = meanings?.[column.key]
+          return means ? { ...column, means } : column
+        }),
+    [name, rows, meanings],
   )
   const choices = useChoices()
   const markOf = useMemo(() => marksIn(name, choices), [name, choices])
@@ -49,11 +60,10 @@ export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTablePro
   const items = virtual.getVirtualItems()
   const first = isPrinting ? 0 : (items[0]?.index ?? 0)
   const end = isPrinting ? shown.length : (items.at(-1)?.index ?? -1) + 1
-  const { question } = booksText.reports[name]
   return (
     <section
       ref={scrollRef}
-      aria-label={question}
+      aria-label={title}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
       tabIndex={0}
       className="min-h-0 grow overflow-auto focus-visible:-outline-offset-2 print:overflow-visible"
@@ -62,7 +72,7 @@ export function ReportTable({ name, rows, told: ofPage, hrefOf }: ReportTablePro
         aria-rowcount={shown.length + 2}
         className="w-full border-separate border-spacing-0 narrow:text-meta print:text-meta"
       >
-        <caption className="sr-only">{question}</caption>
+        <caption className="sr-only">{title}</caption>
         <TableHead columns={columns} order={order} onOrder={sortBy} />
         <tbody>
           <Gap height={first * rowHeight * scale} />

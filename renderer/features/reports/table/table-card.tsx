@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { type DataTableColumn, Table, type TableProps } from '../../../ui/table'
+import { FigureName } from '../figure-name'
 import { moneyText } from '../rules/value-text'
 
 /** A short table in a card. Shows only a message when there are no rows. */
@@ -32,7 +33,7 @@ export const moneyColumn = <Row,>(
   look?: string,
 ): DataTableColumn<Row> => ({
   id: title,
-  title,
+  title: <FigureName name={title} />,
   align: 'end',
   className: 'whitespace-nowrap',
   cell(row) {

@@ -2,7 +2,8 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import { meaningOfColumn, type TableColumn } from '#shared/reports/reports'
 import { classes } from '../../../ui/classes'
 import { booksText } from '../../../ui/text/later'
-import { isFigure, type SortOrder } from '../rules/table'
+import { Defined, definedLook } from '../figure-name'
+import { columnName, isFigure, type SortOrder } from '../rules/table'
 import { cellPadding } from './cell-look'
 
 export interface TableHeadProps {
@@ -20,6 +21,7 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
           const direction = order?.key === column.key ? order.direction : undefined
           const next = direction ? other[direction] : isFigure(column) ? 'descending' : 'ascending'
           const Arrow = direction === 'ascending' ? ArrowUp : ArrowDown
+          const meaning = meaningOfColumn(column, booksText)
           return (
             <th
               key={column.key}
@@ -31,19 +33,20 @@ export function TableHead({ columns, order, onOrder }: TableHeadProps) {
                 cellPadding,
               )}
             >
-              <button
-                type="button"
-                title={meaningOfColumn(column, booksText)}
-                onClick={() => onOrder({ key: column.key, direction: next })}
-                className={classes(
-                  // Chromium omits buttons when it repeats a table header on later printed pages.
-                  'flex min-h-8 w-full items-center gap-1 py-0.5 outline-offset-0 transition-colors hover:text-ink print:contents',
-                  isFigure(column) ? 'flex-row-reverse text-right' : 'text-left',
-                )}
-              >
-                {booksText.headings[column.heading]}
-                {direction && <Arrow size={13} aria-hidden className="shrink-0 text-accent" />}
-              </button>
+              <Defined as={meaning}>
+                <button
+                  type="button"
+                  onClick={() => onOrder({ key: column.key, direction: next })}
+                  className={classes(
+                    // Chromium omits buttons when it repeats a table header on later printed pages.
+                    'flex min-h-8 w-full items-center gap-1 py-0.5 outline-offset-0 transition-colors hover:text-ink print:contents',
+                    isFigure(column) ? 'flex-row-reverse text-right' : 'text-left',
+                  )}
+                >
+                  <span className={meaning && definedLook}>{columnName(column)}</span>
+                  {direction && <Arrow size={13} aria-hidden className="shrink-0 text-accent" />}
+                </button>
+              </Defined>
             </th>
           )
         })}

@@ -5,9 +5,8 @@ import { areaOf, seatAt, seatKinds } from '../../../seat-plan/plan'
 import { showInventory, useInventory, useSeatPlan } from '../../../stores/inventory'
 import { counterText } from '../../../ui/text'
 import { seasonsText } from '../../../ui/text/later'
-import { seatName } from '../../reports/seats/describe'
-import { SalesMap } from '../../reports/seats/sales-map'
 import { kindMarks, type SeasonSeatStyle, seasonDrawing, seatLooks } from './drawing'
+import { SeatPicker, seatName } from './seat-picker'
 import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale
@@ -45,7 +44,7 @@ export function SeasonMap({
         className="flex min-h-0 grow"
         onPointerUp={() => (document.activeElement as HTMLElement | null)?.blur()}
       >
-        <SalesMap
+        <SeatPicker
           key={eventId}
           {...{ plan, grid, drawing }}
           keys={text.mapKeys}

@@ -9,7 +9,7 @@ import { Button } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
 import { seasonsText } from '../../../ui/text/later'
 import { isWriting } from '../../../ui/use-field-takes-typing'
-import { seatName } from '../../reports/seats/describe'
+import { seatName } from './seat-picker'
 import type { SeasonTicketDraft } from './use-request'
 
 const text = seasonsText.sale

@@ -4,8 +4,6 @@ import { bookings } from '../exports/bookings'
 import { count, counted, listOf } from '../format'
 
 export const dayPageText: Catalogue['dayPageText'] = {
-  title: 'Stimmt der Tag?',
-  about: 'Alle Schichten, verglichen mit den Aufträgen.',
   day: 'Geschäftstag',
   earlier: 'Der Tag davor (Alt+Bild auf)',
   later: 'Der Tag danach (Alt+Bild ab)',
@@ -13,7 +11,6 @@ export const dayPageText: Catalogue['dayPageText'] = {
   lastWithSales: 'Der letzte Tag mit Verkäufen vor heute',
   toBookings: 'Buchungen dieses Tages',
   toDrawers: 'Zur Kassenlade',
-  difference: 'Differenz',
   drawer: drawerPaperText.drawerNamed,
   signatures: ['Datum, erstellt von', 'Datum, geprüft von'],
   findings: {
@@ -80,7 +77,7 @@ export const dayPageText: Catalogue['dayPageText'] = {
     },
     due: {
       says: ({ sum }) => `${sum} sind noch an Kunden zu erstatten.`,
-      next: 'Der Bericht „Zu erstatten“ nennt sie.',
+      next: 'Sie stehen unter „Erstattungen“.',
     },
     balanced: {
       says: () =>
@@ -135,22 +132,15 @@ export const dayPageText: Catalogue['dayPageText'] = {
     empty: { says: () => 'An diesem Tag floss kein Geld.', next: '' },
   },
   totals: {
-    all: 'Geldeingang',
-    cash: 'Bar',
-    cards: 'Kartenzahlungen',
-    other: 'Sonstige',
     byAgencies: sum =>
       `Daneben haben Vorverkaufsstellen ${sum} erstattet. Die Schichten unten enthalten das.`,
     byGiftCard: sum =>
       `Daneben Geschenkkarten, abzüglich der Erstattungen darauf: ${sum}. Die Schichten unten enthalten das.`,
-    difference: 'Kassendifferenz',
   },
   alone: { title: 'Ohne Aufsicht', refund: number => `Erstattung, ${number}`, cashOut: 'Entnahme' },
   shifts: {
     title: 'Schichten',
     shift: 'Schicht',
-    taken: 'Alle Zahlungen',
-    counted: 'Bar gezählt',
     status: 'Stand',
     report: z => `Z ${z}`,
     states: { open: 'Offen', paused: 'Unterbrochen', counting: 'Abzuschließen' },
@@ -168,8 +158,6 @@ export const dayPageText: Catalogue['dayPageText'] = {
   },
   cards: {
     title: 'Kartenzahlungen nach Kasse',
-    booked: 'Gebucht',
-    machine: 'Gerät',
     later: sum => `${sum} nach der Zählung, nicht verglichen`,
     none: 'Niemand hat mit Karte bezahlt.',
   },

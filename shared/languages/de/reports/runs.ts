@@ -1,17 +1,9 @@
 import type { Catalogue } from '../..'
-import { count, counted, listOf } from '../format'
+import { counted, listOf } from '../format'
 
 const daysText = (days: number) => counted(Math.abs(days), 'Tag', 'Tage')
 
 export const runsText: Catalogue['runsText'] = {
-  views: {
-    run: 'Laufzeit',
-    zones: 'Preiszonen',
-    prices: 'Preisarten',
-    weekdays: 'Wochentage',
-    plan: 'Saalplan',
-  },
-  words: { run: 'Potenzial Vergleich Premiere', prices: 'Durchschnittspreis Auslastung' },
   none: { title: 'Es gibt noch keine Produktion', body: 'Legen Sie zuerst eine an.' },
   unknown: { title: 'Diese Produktion gibt es nicht mehr', body: 'Wählen Sie oben eine andere.' },
   nothingSold: { title: 'Noch ist kein Ticket verkauft', body: 'Ein Verkauf erscheint hier sofort.' },
@@ -22,7 +14,6 @@ export const runsText: Catalogue['runsText'] = {
   withoutComps: comps =>
     comps > 0 ? `ohne ${counted(comps, 'Gratisticket', 'Gratistickets')}` : 'je Ticket',
   pace: {
-    title: figure => `${figure}, laufende Summe`,
     day: days => (days === 0 ? 'Premiere' : `${daysText(days)} ${days > 0 ? 'davor' : 'danach'}`),
     point: days =>
       days === 0 ? 'Zur Premiere' : `${daysText(days)} ${days > 0 ? 'vor' : 'nach'} der Premiere`,
@@ -38,11 +29,6 @@ export const runsText: Catalogue['runsText'] = {
     isFirst: 'Keine frühere Produktion hat Tickets verkauft, daher gibt es keinen Vergleich.',
     otherCurrency: currency => `Die andere wurde in ${currency} verkauft, daher wird kein Geld verglichen.`,
   },
-  by: {
-    'run-zones': figure => `${figure} nach Preiszone`,
-    'run-prices': figure => `${figure} nach Preisart`,
-    'run-weekdays': figure => `${figure} nach Spieltag`,
-  },
   demand: {
     overall: share => `Die Produktion ist zu ${share} verkauft.`,
     over: share => `Die Produktion ist vorbei und war zu ${share} verkauft. Für das nächste Mal:`,
@@ -53,16 +39,5 @@ export const runsText: Catalogue['runsText'] = {
       `${listOf(names)} ${names.length > 1 ? 'liegen' : 'liegt'} mit ${share} zurück; ein niedrigerer Preis kann helfen.`,
     even: 'Nichts liegt hier weit vorn oder zurück.',
     early: 'Für ein Urteil über die Preise ist zu wenig verkauft.',
-  },
-  plan: {
-    title: figure => `${figure} nach Platz`,
-    which: 'Saalplan',
-    named: (dates, last) => `Plan für ${counted(dates, 'Termin', 'Termine')}, bis ${last}`,
-    none: 'Für diese Produktion gibt es keine nummerierten Plätze zu zeigen.',
-    unsold: 'Nie verkauft',
-    unusable: 'Gesperrt, ohne Preis',
-    sold: (sold, dates) => `An ${count(sold)} von ${counted(dates, 'Termin', 'Terminen')} verkauft`,
-    average: price => `im Schnitt für ${price}`,
-    open: 'Ein Klick auf einen verkauften Platz oder Enter zeigt seine Aufträge. Stehplätze stehen in der Tabelle.',
   },
 }

@@ -1,69 +1,9 @@
 import type { Catalogue } from '../..'
 import { filters } from '../exports/tables'
 import { count } from '../format'
-import { booksText } from './books'
-
-const hourText = (weekday: number, hour: number) =>
-  `${booksText.weekdays[weekday - 1]} ${hour}–${(hour + 1) % 24}`
 
 export const reportsText: Catalogue['reportsText'] = {
-  ofMethod:
-    'Die Beträge sind das Geld, das mit dieser Zahlart kam und ging. Die letzte Spalte ist hier dieser Saldo: Was noch zurückzuzahlen ist, geht nicht ab.',
-  navigation: 'Berichte',
-  overview: 'Überblick',
-  views: 'Ansichten',
-  topics: {
-    sales: { name: 'Verkäufe', question: 'Wie stehen wir da?' },
-    production: { name: 'Produktionen', question: 'Wie läuft diese Produktion?' },
-    prices: { name: 'Preise', question: 'Welcher Preis soll sich ändern?' },
-    audience: { name: 'Publikum', question: 'Wer kommt?' },
-    counter: { name: 'Kassenbetrieb', question: 'Wie läuft es an der Kasse?' },
-    day: { name: 'Tagesabschluss', question: 'Stimmt der Tag?' },
-    accountant: { name: 'Buchhaltung', question: 'Was erhält die Buchhaltung?' },
-    promoter: { name: 'Veranstalter', question: 'Was erhält der Veranstalter?' },
-  },
-  pages: {
-    load: 'Andrang',
-    'by-hour': 'Stoßzeiten',
-    'by-event': 'Nach Produktion',
-    'by-event-type': 'Sparten',
-    'by-ticket-type': 'Tickets und Preise',
-    'by-day': 'Tage',
-    'by-seller': 'Personal',
-    'by-terminal': 'Kassen',
-    'by-method': 'Zahlarten',
-    'by-goods': 'Extras',
-    donors: 'Spenden',
-    day: 'Tagesprüfung',
-    bookings: 'Buchungszeilen',
-    tax: 'Steuer nach Satz',
-    orders: 'Aufträge',
-    occupancy: 'Auslastung',
-    'first-visits': 'Erstbesuche',
-    attendance: 'Besuch',
-    'door-exceptions': 'Einlass-Ausnahmen',
-    stock: 'Restplätze',
-    seats: 'Plätze',
-    pace: 'Verkaufstempo',
-    settlement: 'Erlös nach Preis',
-    statement: 'Veranstalter',
-    'due-back': 'Zu erstatten',
-    corrections: 'Abzüge',
-    abandoned: 'Abbrüche',
-  },
-  alsoCalled: {
-    production: 'wie läuft der Verkauf',
-    overview: 'Umsatz Erlös Ziel Budget Geldeingang',
-    'by-event': 'Veranstaltungen Termine',
-    'by-goods': 'Waren Artikel Geschenkkarten Anzahlungen',
-    'by-method': 'bar Karte Geldeingang',
-    stock: 'Bestand frei',
-    attendance: 'ausgeblieben',
-    corrections: 'Rabatte Freikarten Erstattungen Umtausch Gebühren',
-    day: 'Einnahmen Tresor',
-    bookings: 'Journal Buchungen',
-    statement: 'Abrechnung Auszahlung',
-  },
+  keyFigures: 'Kennzahlen',
   none: {
     busyHours: {
       title: 'Das Haus hat in diesem Zeitraum selbst nichts verkauft',
@@ -71,7 +11,7 @@ export const reportsText: Catalogue['reportsText'] = {
     },
     coming: {
       title: 'Keine Vorstellung steht noch bevor',
-      body: 'Was schon begonnen hat, steht unter „Laufzeit“.',
+      body: 'Was schon begonnen hat, steht unter „Verkaufsverlauf“.',
     },
     attendance: {
       title: 'Es wurde kein Ticket gescannt',
@@ -92,6 +32,10 @@ export const reportsText: Catalogue['reportsText'] = {
     dueBack: {
       title: 'Niemand bekommt noch Geld',
       body: 'Aufträge abgesagter Veranstaltungen stehen hier, bis sie erstattet sind.',
+    },
+    performance: {
+      title: 'Keine Vorstellung gewählt',
+      body: 'Wählen Sie eine Produktion und einen ihrer Termine.',
     },
     abandoned: {
       title: 'Kein Warenkorb wurde aufgegeben',
@@ -114,7 +58,6 @@ export const reportsText: Catalogue['reportsText'] = {
     noMatch: 'Nichts passt dazu.',
     typeForMore: 'Tippen Sie, um die übrigen zu finden.',
     currency: 'Währung',
-    rows: { label: 'Zeilen', productions: 'Produktionen', dates: 'Termine' },
     refused: {
       noDay: 'Diesen Tag kennt der Kalender nicht. Geben Sie einen wie 26.12. oder 26.12.2026 ein.',
       toCome: day => `Der ${day} kommt erst noch.`,
@@ -151,11 +94,11 @@ export const reportsText: Catalogue['reportsText'] = {
   chart: {
     described: (value, described, all) =>
       `${value}: ${described.slice(0, 12).join(', ')}${all > Math.min(12, described.length) ? ` und weitere, insgesamt ${count(all)}` : ''}.`,
-    hour: hourText,
-    busiest: ({ weekday, hour }, value) => `Spitze: ${hourText(weekday, hour)}, ${value} Tickets`,
     mostOf: (shown, all) => `Die ersten ${shown} von ${count(all)}`,
     before: value => `zuvor ${value}`,
     of: whole => `von ${whole}`,
+    opens: 'Klicken für Details',
+    table: figure => `Diagrammdaten: ${figure}`,
     notYet: 'noch nicht',
     toOrders: 'Ein Klick ins Diagramm zeigt die Aufträge',
   },
@@ -169,19 +112,6 @@ export const reportsText: Catalogue['reportsText'] = {
       title: 'Noch gibt es nichts zu zeigen',
       body: 'Ein Verkauf erscheint hier binnen einer Sekunde.',
     },
-    chooseProduction: 'Welche Produktion?',
-    chooseEvent: 'Welcher Termin?',
-  },
-  seats: {
-    legend: 'Verkauft vor der Vorstellung',
-    unsold: 'Nicht verkauft',
-    reserved: 'Reserviert',
-    held: 'Gesperrt',
-    heldFor: what => `Gesperrt: ${what}`,
-    sold: (when, amount) => `Verkauft ${when} für ${amount}`,
-    keys: 'Die Pfeiltasten gehen von Platz zu Platz, Plus und Minus zoomen. Die Tabelle unten zeigt dasselbe in Zahlen.',
-    standing: 'Keine nummerierten Plätze',
-    soldOf: (sold, capacity) => `${count(sold)} von ${count(capacity)}`,
   },
   copy: {
     opening: 'Die Berichte werden geöffnet',
@@ -194,12 +124,5 @@ export const reportsText: Catalogue['reportsText'] = {
     rebuild: 'Berichte neu vorbereiten',
     details: 'Was schiefging',
   },
-  figures: { label: 'Kennzahlen' },
   target: { of: sum => `Ziel ${sum}` },
-  received: {
-    donations: (left, all) =>
-      `Das ganze Haus hat in diesem Zeitraum ${all} an Spenden. Davon sind ${left} gespendete Erstattungen.`,
-    gifts: (spent, left) =>
-      `Von allen Geschenkkarten im Zeitraum eingelöst, abzüglich der Erstattungen darauf: ${spent}. Guthaben an dessen Ende: ${left}.`,
-  },
 }

@@ -4,7 +4,6 @@ import { count, counted, isOne } from '../format'
 export const statementText: Catalogue['statementText'] = {
   title: 'Veranstalterabrechnung',
   print: 'Drucken',
-  about: 'Alle Verkäufe bis jetzt, nach Erstattungen. Die Gebühren bleiben beim Haus.',
   draft: day => `Entwurf vom ${day}`,
   onlyIn: currency => `Nur Termine in ${currency}. Jede Währung hat ihre eigene Abrechnung.`,
   dates: n => counted(n, 'Termin', 'Termine'),
@@ -42,19 +41,11 @@ export const statementText: Catalogue['statementText'] = {
     byPrice: 'Verkäufe nach Preis',
     byDate: 'Verkäufe nach Termin',
     changes: 'Änderungen seit der letzten Abrechnung',
-    tax: 'Steuer',
-    paidFor: 'Bezahlt',
-    adjustments: 'Rabatte, Änderungen',
     adjustmentsAre: 'Änderungen sind an der Kasse geänderte Preise und bei Rückgaben einbehaltenes Geld.',
     places: (of, kinds) =>
       `${counted(of.capacity, 'Platz', 'Plätze')}: ${count(of.paid)} bezahlt, ${count(of.free)} gratis${of.comps ? ` (${counted(of.comps, 'Freikarte', 'Freikarten')})` : ''}, ${count(of.held)} gesperrt${kinds && ` (${kinds})`}, ${count(of.unsold)} unverkauft.`,
   },
   sums: {
-    paid: 'Von Kunden bezahlt',
-    fees: 'Gebühren des Hauses',
-    takings: 'Ticketerlös',
-    tax: 'Enthaltene Steuer',
-    net: 'Netto',
     commission: (rate, sum) => `Kartenprovision, ${rate} von ${sum} Kartenzahlungen`,
     royalties: rate => `Tantiemen, ${rate} vom Netto`,
     shared: 'Nach Abzügen',

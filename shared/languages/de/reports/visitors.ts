@@ -7,17 +7,14 @@ export const visitorsText: Catalogue['visitorsText'] = {
   meanings: {
     visits: 'Begonnene Vorstellungen, für die der Kunde ein Ticket behalten hat. Abgesagte zählen nicht.',
     spent: 'Für Tickets bezahlt, mit Gebühren und Steuer, abzüglich gezahlter und offener Erstattungen.',
+    averageSpend: 'Die Ausgaben geteilt durch die Zahl der Kunden.',
+    customers: 'Verschiedene Kunden, ohne Personal und gelöschte Kunden.',
+    cameOnce: 'Kunden mit genau einem Besuch.',
+    firstVisits: 'Kunden, deren erster Besuch dieser Produktion galt.',
+    shareNew: 'Erstbesuche als Anteil der Kunden dieser Produktion.',
     cameAgain: 'Wer nach dem ersten Besuch wiedergekommen ist.',
   },
-  views: { best: 'Beste Kunden', away: 'Lange nicht da', lists: 'Listen' },
-  listWords: 'Kunden Newsletter Verteiler Einwilligung',
-  away: {
-    question: 'Wer ist nicht wiedergekommen?',
-    about:
-      'Kunden, deren letzter Besuch lange her ist und die kein Ticket für eine kommende Vorstellung haben.',
-  },
   noVisitYet: n => `${customers(n)} noch ohne Besuch`,
-  averageSpend: 'Ausgegeben je Kunde',
   nobody: {
     title: 'Kein Kunde passt',
     body: 'Es zählen nur Verkäufe mit Kunden. Fassen Sie den Filter weiter.',

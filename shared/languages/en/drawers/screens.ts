@@ -96,7 +96,7 @@ export const drawerText = {
     needsApproval: 'A supervisor must approve taking out this much cash.',
     reverse: 'Reverse',
     reverseNamed: (number: number) => `Reverse movement ${number}`,
-    managerReverses: 'A manager can reverse it under Reports → The day.',
+    managerReverses: 'A manager can reverse it under Reports → Daily reconciliation.',
     reversed: 'Reversed',
     record: 'Record',
     recorded: 'Cash movement recorded',

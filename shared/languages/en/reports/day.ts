@@ -15,101 +15,101 @@ const finding = (says: (about: DayFinding) => string, next: string) => ({ says, 
 
 /** Text for the daily reconciliation page. */
 export const dayPageText = {
-  title: 'Was the day right?',
-  about: 'All shifts of one business day, compared with its orders.',
   day: 'Business day',
-  earlier: 'The day before (Alt+Page Up)',
-  later: 'The day after (Alt+Page Down)',
+  earlier: 'Previous day (Alt+Page Up)',
+  later: 'Next day (Alt+Page Down)',
   print: 'Print',
   lastWithSales: 'The last day with sales before today',
-  toBookings: 'Booking lines of this day',
+  toBookings: 'Journal for this day',
   toDrawers: 'Go to Cash drawer',
-  difference: 'Difference',
   drawer: drawerPaperText.drawerNamed,
   signatures: ['Date, prepared by', 'Date, checked by'],
   findings: {
     unclosed: finding(
-      ({ of, day }) => `Nobody has closed the shift of drawer ${of} from ${day}.`,
+      ({ of, day }) => `The shift on drawer ${of} from ${day} has not been closed.`,
       'Count its cash and close it.',
     ),
     disagrees: finding(
-      ({ of, sum, isLess }) => `The orders have ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
+      ({ of, sum, isLess }) => `The orders total ${sum} ${isLess ? 'less' : 'more'} than Z report ${of}.`,
       'Do not sign. Ask an admin to run the integrity check.',
     ),
     card: finding(
-      ({ of }) => `The card payment of order ${of} still waits for its answer.`,
-      'Answer it at the counter before you sign: it may add to the takings.',
+      ({ of }) => `The card payment for order ${of} is still unconfirmed.`,
+      'Confirm it at the counter before you sign, because it may add to the takings.',
     ),
     difference: finding(
-      about => `The cash of Z report ${about.of} is ${shortOrOver(about)}.`,
+      about => `The cash in Z report ${about.of} is ${shortOrOver(about)}.`,
       'View the shift and ask its cashier. Approve it to accept the difference.',
     ),
     reopened: finding(
       ({ of, day }) =>
-        `The shift of drawer ${of} from ${day} may be incomplete since the restore or take-over. It may already have a Z report on paper.`,
-      'If its till can come back, start that first. Otherwise count what is in the drawer now, and close it.',
+        `The shift on drawer ${of} from ${day} may be incomplete after the restore or failover. It may already have a printed Z report.`,
+      'If its till is still available, start it first. Otherwise, count the drawer now and close the shift.',
     ),
     restoredDifference: finding(
       about =>
-        `The cash of Z report ${about.of} is ${shortOrOver(about)}, by figures that may be incomplete.`,
-      'This need not be anybody’s mistake. Correct the safe only if the till will not come back: see “After a restore” in the manual.',
+        `The cash in Z report ${about.of} is ${shortOrOver(about)}, based on figures that may be incomplete.`,
+      'This may not be anyone’s mistake. Correct the safe only if the till cannot be recovered. See “After a restore” in the manual.',
     ),
     recovered: finding(
       ({ of, sum, isLess }) =>
-        `After Z report ${of} was closed, a till brought back ${isLess ? 'refunds' : 'takings'} of ${sum}.`,
-      'They are in the day’s figures, and need no correction.',
+        `After Z report ${of} was closed, ${isLess ? 'refunds' : 'takings'} of ${sum} were recovered from a till.`,
+      'They are included in the day’s figures and need no correction.',
     ),
     restored: finding(
       ({ of }) =>
-        `The shift of Z report ${of} may be incomplete since the restore or take-over. It may already have a Z report on paper.`,
-      'Keep both reports together, and book their receipts only once.',
+        `The shift in Z report ${of} may be incomplete after the restore or failover. It may already have a printed Z report.`,
+      'Keep both reports together, and post their receipts only once.',
     ),
     safe: finding(
-      about => `The safe was counted, and is ${shortOrOver(about)}.`,
-      'Check the movements since its last count. Its Z report stands among the shifts below.',
+      about => `The safe was counted and is ${shortOrOver(about)}.`,
+      'Check the movements since its last count. Its Z report is listed with the shifts below.',
     ),
     machine: finding(
       ({ of, sum, isLess }) =>
         `The card terminal at ${of} has ${sum} ${isLess ? 'less' : 'more'} than the orders.`,
-      'Compare its slips with the orders, and correct a payment that was booked the wrong way.',
+      'Compare its slips with the orders, and correct any payment recorded under the wrong method.',
     ),
     alone: finding(
       ({ of }) => `${counted(Number(of), 'payout was', 'payouts were')} made without a supervisor.`,
-      'Read each reason below, and approve it.',
+      'Review and approve each one below.',
     ),
     uncounted: finding(
       ({ sum, isLess }) =>
-        `On balance, ${sum} in cash was ${isLess ? 'paid out' : 'taken'} without a shift, so nobody has counted it.`,
+        `A net ${sum} in cash was ${isLess ? 'paid out' : 'taken'} outside a shift and has not been counted.`,
       'Count it by hand. To have all cash counted, require shifts under Manage → Tax and fees.',
     ),
     balanced: finding(
-      () => 'Cash was taken and paid out without a shift, in equal sums. It is on no Z report.',
+      () => 'Equal amounts of cash were taken and paid out outside a shift. They are not on any Z report.',
       'To have all cash counted, require shifts under Manage → Tax and fees.',
     ),
     going: finding(
       ({ of }) => `The day is not over: ${counted(Number(of), 'shift is', 'shifts are')} still to be closed.`,
-      'A drawer is compared once its shift is closed.',
+      'A drawer is reconciled once its shift is closed.',
     ),
-    due: finding(({ sum }) => `${sum} is still due back to customers.`, 'The report “Due back” lists them.'),
+    due: finding(
+      ({ sum }) => `Refunds of ${sum} are still due to customers.`,
+      'They are listed under Refunds and comps.',
+    ),
     unapproved: finding(
       ({ of }) =>
-        `Everything adds up. ${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
+        `Everything adds up. ${counted(Number(of), 'shift is', 'shifts are')} awaiting your approval.`,
       'Alt+A approves the next one.',
     ),
     waiting: finding(
-      ({ of }) => `${counted(Number(of), 'shift waits', 'shifts wait')} for your approval.`,
+      ({ of }) => `${counted(Number(of), 'shift is', 'shifts are')} awaiting your approval.`,
       'Alt+A approves the next one.',
     ),
     raised: finding(
       about =>
-        `Z report ${about.of} is approved, but later bookings have raised its difference. Its cash is now ${shortOrOver(about)}.`,
-      'The approval may be older. Check the corrections and rebooked payments on that Z report’s page.',
+        `Z report ${about.of} is approved, but later changes have increased its difference. Its cash is now ${shortOrOver(about)}.`,
+      'The approval may predate them. Check the corrections and changed payment methods on that Z report’s page.',
     ),
     accepted: finding(
       about => `Z report ${about.of} is approved. Its cash is ${shortOrOver(about)}.`,
-      'The difference has its own booking line. Nothing is left to do.',
+      'The difference has its own journal entry. No action is needed.',
     ),
-    right: finding(() => 'Everything adds up.', 'Nothing is left to do.'),
+    right: finding(() => 'Everything adds up.', 'No action is needed.'),
     corrected: finding(
       ({ of, sum, isLess }) =>
         `A correction of Z report ${of} has ${isLess ? `taken ${sum} out of` : `put ${sum} into`} the safe.`,
@@ -122,30 +122,25 @@ export const dayPageText = {
     ),
     rebooked: finding(
       ({ of, sum, isLess }) =>
-        `On balance, ${sum} of Z report ${of} was later booked from ${isLess ? 'card to cash' : 'cash to card'}.`,
+        `A net ${sum} in Z report ${of} was later changed from ${isLess ? 'card to cash' : 'cash to card'}.`,
       '',
     ),
     carried: finding(
       ({ of, sum }) =>
         `The total of the card terminal at ${of} included ${sum}, exactly what a second till took by card.`,
-      'That is right if the terminal was carried from one till to the other.',
+      'This is correct if the terminal was moved from one till to the other.',
     ),
     afterCount: finding(
       ({ of, sum, isLess }) =>
-        `After the card terminal at ${of} was counted, ${sum} was ${isLess ? 'paid back to cards' : 'taken by card'} there, on balance.`,
+        `After the card terminal at ${of} was counted, a net ${sum} was ${isLess ? 'refunded to cards' : 'paid by card'} there.`,
       '',
     ),
-    empty: finding(() => 'No money moved on this day.', ''),
+    empty: finding(() => 'There were no transactions on this day.', ''),
   },
   totals: {
-    all: 'Money received',
-    cash: 'Cash',
-    cards: 'Cards',
-    other: 'Transfers and other',
-    byAgencies: (sum: string) => `Beside this, agencies have refunded ${sum}. The shifts below include that.`,
+    byAgencies: (sum: string) => `Refunded by agencies: ${sum} (included only in the shifts below)`,
     byGiftCard: (sum: string) =>
-      `Beside this, gift cards less the refunds onto them: ${sum}. The shifts below include that.`,
-    difference: 'Cash difference',
+      `Paid with gift cards, less refunds: ${sum} (included only in the shifts below)`,
   },
   alone: {
     title: 'Without a supervisor',
@@ -155,17 +150,15 @@ export const dayPageText = {
   shifts: {
     title: 'Shifts',
     shift: 'Shift',
-    taken: 'All payments',
-    counted: 'Cash counted',
-    status: 'State',
+    status: 'Status',
     report: (z: number) => `Z ${z}`,
     states: { open: 'Open', paused: 'Paused', counting: 'To be closed' },
     approve: 'Approve',
     recounted: (sums: string[]) => `Counted ${sums.join(', then ')}`,
     changed: (what: string, figures: string[]) => `${what}: ${figures.join(', then ')}`,
-    without: 'Without a shift',
-    recovered: (z: number) => `Brought back after Z ${z}`,
-    spotCounted: (difference: string) => `Spot count, difference ${difference}`,
+    without: 'Outside a shift',
+    recovered: (z: number) => `Recovered after Z ${z}`,
+    spotCounted: (difference: string) => `Spot check, difference ${difference}`,
     voids: (n: number, sum: string) => `${counted(n, 'void')}, ${sum}`,
     openings: (n: number) => `${counted(n, 'opening')} without a sale`,
     notApproved: 'Not approved',
@@ -174,12 +167,10 @@ export const dayPageText = {
   },
   cards: {
     title: 'Cards by till',
-    booked: 'Booked',
-    machine: 'Card terminal',
     later: (sum: string) => `${sum} after the count, not compared`,
-    none: 'Nobody paid by card.',
+    none: 'No card payments.',
   },
-  withoutShift: { title: 'Without a shift: taken, less paid out', none: 'Nothing.' },
+  withoutShift: { title: 'Net payments outside a shift', none: 'No payments outside a shift.' },
   movements: {
     doubt: (z: number, sum: string) =>
       `Z report ${z} is approved. Reversing this correction changes its difference by ${sum}. Reverse it?`,
@@ -189,7 +180,7 @@ export const dayPageText = {
     when: 'When',
     ofNextDay: 'Next day, not counted here',
     who: 'Who',
-    none: 'No cash moved without a sale.',
+    none: 'No cash movements.',
   },
   safe: {
     title: 'Safe and floats',
@@ -197,15 +188,15 @@ export const dayPageText = {
     atEnd: 'In the safe after this day',
     now: 'In the safe now',
     belowZero:
-      'The safe gave out cash that the books never got. Record it under Cash drawer → Safe → Cash in.',
+      'More cash has left the safe than was recorded going in. Record it under Cash drawer → Safe → Cash in.',
     bag: 'Bank bag',
     amount: 'Amount',
-    bagNumber: 'Number of the bag',
-    make: 'Take it out of the safe',
-    made: (sum: string) => `${sum} are in the bag.`,
-    noAmount: 'Type an amount above zero and without a comma, such as 1500 or 1500.50.',
+    bagNumber: 'Bag number',
+    make: 'Record bank bag',
+    made: (sum: string) => `The bag contains ${sum}.`,
+    noAmount: 'Enter an amount above zero, without a comma, such as 1500 or 1500.50.',
     tooMuch: 'The safe holds less than that.',
-    noBag: 'Type its number, or a note.',
+    noBag: 'Enter the bag’s number or a note.',
   },
 }
 
@@ -214,7 +205,7 @@ export const accountsText = {
   accounts: bookings.accounts,
   movements: drawerPaperText.movements,
   columns: bookings.columns,
-  layout: 'Layout of the file',
+  layout: 'File layout',
   layouts: {
     journal: 'Journal with net and tax',
     xero: 'Xero',
@@ -222,31 +213,31 @@ export const accountsText = {
     simple: 'Five columns',
   },
   severalFiles: (files: number) =>
-    `The program limits the lines of a file, so the archive holds ${files} files. Import each of them.`,
+    `The accounting software limits the lines per file, so the archive contains ${files} files. Import each of them.`,
   total: 'Total',
   months: {
     title: 'Closed months',
     about:
-      'Close a month before you send it. Its lines then stay as they are, and corrections go into the open month.',
+      'Close a month before you send it. Its entries are then fixed, and corrections are posted to the open month.',
     closed: (month: string, by: string) => `Closed up to and including ${month}, by ${by}.`,
     notClosed: 'These days are not all closed, so their figures can still change.',
     check: {
       title: 'Before you close',
-      clear: 'All cash is counted, all shifts are approved, and all promoters are settled with.',
+      clear: 'All cash is counted, all shifts are approved, and all promoters’ settlements are closed.',
       left: (points: string[]) => `Still open: ${points.join('; ')}.`,
-      unclosed: 'Shifts that nobody has closed',
-      uncounted: 'Cash taken without a shift, and not counted',
-      unapproved: 'Shifts and payouts that wait for approval',
-      unsettled: 'Not settled with the promoter, or changed since',
-      due: 'Due back to customers at the month’s end',
-      inAll: (sum: string) => `${sum} in all`,
+      unclosed: 'Shifts that are still open',
+      uncounted: 'Uncounted cash taken outside a shift',
+      unapproved: 'Shifts and payouts awaiting approval',
+      unsettled: 'Promoter settlements that are open or have changed',
+      due: 'Refunds due at the end of the month',
+      inAll: (sum: string) => `${sum} in total`,
       all: (n: number) => `Show all ${count(n)}`,
     },
     review: (month: string) => `Review ${month} to close it`,
     close: (month: string) => `Close ${month}`,
     ask: (month: string) =>
       `Close ${month} and all months before it, in every currency? This cannot be undone.`,
-    answers: { yes: 'Close for good', no: 'Keep open' },
+    answers: { yes: 'Close permanently', no: 'Keep open' },
   },
   ofProduction: {
     title: 'Tax and fee',
@@ -260,15 +251,15 @@ export const accountsText = {
   },
   save: 'Save as CSV',
   byAccount: 'Totals by account',
-  lines: 'Booking lines',
+  lines: 'Journal entries',
   firstLines: (shown: number, all: number) =>
-    `The first ${count(shown)} of ${count(all)} journal lines; each file covers the whole period`,
-  none: 'Nothing was booked on these days.',
-  owedAt: (day: string) => `Owed to customers after ${day}`,
+    `First ${count(shown)} of ${count(all)} journal entries (the export has them all)`,
+  none: 'No entries in this period.',
+  owedAt: (day: string) => `Owed to customers at the end of ${day}`,
   form: {
-    title: 'The house’s accounts',
+    title: 'Chart of accounts',
     about:
-      'Enter the numbers and names that your accountant uses. They hold at every till, also for days that are over.',
+      'Enter the numbers and names that your accountant uses. They apply to every till and to past days too.',
     change: 'Change',
     cancel: 'Cancel',
     save: 'Save',
@@ -276,13 +267,13 @@ export const accountsText = {
     saved: 'The accounts are saved.',
     unsaved: 'Not saved yet',
     notInFile:
-      'Your changes to the house’s accounts are not saved. The file would have the old numbers and names.',
+      'Your changes to the chart of accounts are not saved. The file would use the old numbers and names.',
     fileAnswers: { yes: 'Use the old accounts', no: 'Cancel' },
     shared: (accounts: string[], by: string) =>
-      `${listOf(accounts.map(account => `“${account}”`))} share “${by}”, so your accountant’s program may add them up.`,
+      `${listOf(accounts.map(account => `“${account}”`))} share “${by}”, so your accountant’s software may combine them.`,
     answers: { yes: 'Save anyway', no: 'Correct it' },
     noTax: 'Xero’s tax rate for lines without tax',
     noTaxHint: 'Every line gets it, so that Xero does not add the tax again.',
-    empty: 'Type a number or a name.',
+    empty: 'Enter a number or a name.',
   },
 }

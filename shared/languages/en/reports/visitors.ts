@@ -2,51 +2,49 @@ import { count, counted } from '../format'
 
 const customers = (n: number) => counted(n, 'customer')
 
-/** Text for the *Who comes?* report page. `booksText` includes these `meanings`. */
+/** Text for the customer reports. `booksText` includes these `meanings`. */
 export const visitorsText = {
   meanings: {
-    visits:
-      'Performances that have begun, for which the customer kept a ticket. Cancelled ones do not count.',
-    spent: 'Paid for tickets, with fees and tax, less what was given back or is due back.',
-    cameAgain: 'Those who have come again since their first visit.',
-  },
-  views: { best: 'Best customers', away: 'Not come back', lists: 'Lists' },
-  listWords: 'customers newsletter mailing list consent export',
-  away: {
-    question: 'Who has not come back?',
-    about: 'Customers whose last visit is long ago, and who have no ticket for a coming performance.',
+    visits: 'Performances that have started and were not cancelled, for which the customer has a ticket.',
+    spent: 'The amount paid for tickets, including fees and tax, less refunds paid or due.',
+    averageSpend: 'Spend divided by the number of customers.',
+    customers: 'The number of different customers, excluding staff and erased customers.',
+    cameOnce: 'Customers with exactly one visit.',
+    firstVisits: 'Customers whose first visit was to this production.',
+    shareNew: 'First visits as a percentage of the production’s customers.',
+    cameAgain: 'Customers who have returned since their first visit.',
   },
   noVisitYet: (n: number) => `${customers(n)} with no visit yet`,
-  averageSpend: 'Average spend',
-  nobody: { title: 'No customer fits', body: 'Only sales with a customer count. Try a wider filter.' },
-  onlyBest: (shown: number, all: number) => `The ${count(shown)} of ${customers(all)} who spent most.`,
-  showAll: 'Show all, to sort or export',
+  nobody: { title: 'No matching customers', body: 'Anonymous sales are not included. Try a wider filter.' },
+  onlyBest: (shown: number, all: number) => `Showing the top ${count(shown)} of ${customers(all)} by spend.`,
+  showAll: 'Show all to sort or export',
   filter: {
-    consent: 'Has said yes to',
-    leastSpent: 'Spend from',
-    badAmount: 'Not an amount',
+    consent: 'Consent',
+    leastSpent: 'Minimum spend',
+    badAmount: 'Enter an amount',
     any: 'Any',
     never: 'None yet',
     once: 'Exactly one',
-    first: 'First was to this',
+    first: 'First visit to this production',
     atLeast: (visits: number) => `${count(visits)} or more`,
     within: (months: number) => `Within ${counted(months, 'month')}`,
     away: (months: number) => `Over ${counted(months, 'month')} ago`,
-    fromLink: 'As in the link',
+    fromLink: 'Custom',
   },
   mailing: {
     save: {
-      newsletter: 'File for the newsletter',
-      post: 'File for letters',
-      telephone: 'File for calls',
-      presenters: 'File for the promoter',
+      newsletter: 'Export newsletter list',
+      post: 'Export postal list',
+      telephone: 'Export phone list',
+      presenters: 'Export promoter list',
     },
     onlyYes: (yes: number, all: number, purpose: string) =>
-      `${count(yes)} of ${customers(all)} said yes to “${purpose}”. The file takes those of them who can be reached this way.`,
+      `${count(yes)} of ${customers(all)} consented to “${purpose}”. Only those with the necessary contact details are exported.`,
     saved: (saved: number, all: number) =>
-      `The file takes ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not said yes, or cannot be reached this way.' : ''}`,
+      `Exported ${count(saved)} of ${customers(all)}.${saved < all ? ' The others have not consented or lack the necessary contact details.' : ''}`,
     chooseProduction: 'Choose the promoter’s production first.',
-    onlyPeriod: 'Whoever bought nothing in this period is left out.',
-    nobody: 'No file: nobody on this list has said yes and can be reached this way.',
+    onlyPeriod: 'Customers who bought nothing in this period are excluded.',
+    nobody:
+      'Nothing was exported, because nobody on this list has both consent and the necessary contact details.',
   },
 }

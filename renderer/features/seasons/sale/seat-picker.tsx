@@ -10,34 +10,29 @@ import type { SeatWords } from '../../../seat-map/seat-words'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
-import { areaOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
+import { areaOf, labelOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
 import { named, placeText } from '../../../ui/text'
-import { reportsText } from '../../../ui/text/later'
 
-export interface SalesMapProps {
+interface SeatPickerProps {
   plan: SeatPlan
   grid: GridIndex
   drawing: SeatDrawing
   describe: (index: number) => SeatWords
   /** Called when the user clicks a seat or presses Enter on it. */
-  onOpen?: (index: number) => void
+  onOpen(index: number): void
   /** Keyboard instructions for screen readers. */
-  keys?: string
+  keys: string
 }
 
 /** The pointer picks the nearest seat within this distance, measured in seat pitches, or in pixels if seats are small. */
 const reach = { pitches: 0.62, pixels: 5 }
 const nothing = () => {}
 
-/** A read-only seat map: the pointer and the arrow keys show a seat's details. */
-export function SalesMap({
-  plan,
-  grid,
-  drawing,
-  describe,
-  onOpen,
-  keys = reportsText.seats.keys,
-}: SalesMapProps) {
+export const seatName = (plan: SeatPlan, index: number) =>
+  placeText.seat(named(areaOf(plan, index).name), rowOf(plan, index).label, labelOf(plan, index))
+
+/** A seating plan on which the pointer and the arrow keys show a seat's details, and a click or Enter chooses it. */
+export function SeatPicker({ plan, grid, drawing, describe, onOpen, keys }: SeatPickerProps) {
   const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
   const [hovered, setHovered] = useState<number>()
@@ -70,7 +65,7 @@ export function SalesMap({
       acts?.reveal(next)
     } else if (event.key === '+') acts?.zoomIn()
     else if (event.key === '-') acts?.zoomOut()
-    else if (event.key === 'Enter' && onOpen) onOpen(cursor)
+    else if (event.key === 'Enter') onOpen(cursor)
     else return
     event.preventDefault()
   }
@@ -93,7 +88,7 @@ export function SalesMap({
         onPointerLeave={event => event.pointerType === 'mouse' && setHovered(undefined)}
         onClick={event => {
           const index = seatUnder(event)
-          if (index !== undefined) onOpen?.(index)
+          if (index !== undefined) onOpen(index)
         }}
         onDoubleClick={event => {
           const at = under(event)

@@ -294,9 +294,9 @@ test(
     await office.getByRole('link', { name: 'Reports' }).click()
     await office.getByRole('link', { name: 'Daily reconciliation' }).click()
     // In the morning, the page opens on the previous day.
-    await office.getByRole('button', { name: /^The day after/ }).waitFor({ timeout: 30_000 })
+    await office.getByRole('button', { name: /^Next day/ }).waitFor({ timeout: 30_000 })
     await office.keyboard.press('Alt+PageDown')
-    await expect(office.getByText('was counted, €16.00 was paid back to cards')).toBeVisible({
+    await expect(office.getByText('was counted, a net €16.00 was refunded to cards')).toBeVisible({
       timeout: 30_000,
     })
     await expect(office.getByText('more than the orders')).toBeHidden()

@@ -90,9 +90,7 @@ test(
       await page.keyboard.press('Control+k')
       const search = page.getByPlaceholder('Search…')
       await search.fill('how is it selling')
-      await expect(
-        page.getByRole('option', { name: 'How is this production selling?' }).first(),
-      ).toBeVisible()
+      await expect(page.getByRole('option', { name: 'Production sales' }).first()).toBeVisible()
       await search.fill('hamlet ii')
       await page.getByRole('option', { name: 'All dates, prices and sales' }).click()
       await expect(page.getByText('Calculating…')).toBeHidden()

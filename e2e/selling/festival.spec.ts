@@ -68,7 +68,7 @@ test(
     await expect(page.getByText('For the promoter: date, signature')).toBeVisible()
     await page.emulateMedia({ media: 'screen' })
     await page.keyboard.press('Escape')
-    await expect(page.getByRole('main')).toContainText('Nothing has changed in its events since')
+    await expect(page.getByRole('main')).toContainText('Its sales have not changed')
     await page.close()
   },
 )

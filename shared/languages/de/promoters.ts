@@ -60,6 +60,7 @@ export const promoterText: Catalogue['promoterText'] = {
     made: (invoice, total) => `Rechnung ${invoice} über ${total} ist ausgestellt.`,
   },
   invoices: {
+    seats: 'Plätze',
     title: 'Meine Rechnungen',
     caption: 'Rechnungen für diese Veranstaltung',
     number: 'Rechnung',

@@ -61,6 +61,7 @@ export const promoterText = {
     made: (invoice: string, total: string) => `Invoice ${invoice} for ${total} has been issued.`,
   },
   invoices: {
+    seats: 'Seats',
     title: 'My invoices',
     caption: 'Invoices for this event',
     number: 'Invoice',

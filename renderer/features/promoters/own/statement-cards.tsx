@@ -85,7 +85,7 @@ export function OrdersCard({ event: { currency }, orders }: EventInDetail) {
             cell: statement => statement.invoice.number,
             className: 'whitespace-nowrap',
           },
-          { id: 'places', title: headings.places, cell: ({ places }) => placesText(places) },
+          { id: 'places', title: text.invoices.seats, cell: ({ places }) => placesText(places) },
           { id: 'state', title: text.invoices.state, cell: stateOf },
           {
             id: 'total',

@@ -42,14 +42,14 @@ it('shows each term and cost, even when the costs exceed the takings', () => {
     said(draft({ share: '50', guarantee: '600', commission: '2', royalties: '10', costs }, 1_000_00)),
   ).toEqual([
     'Card commission, 2 % of €500.00 paid by card = -10',
-    'Royalties, 10 % of the net = -100',
-    'Left after deductions = 890',
+    'Royalties, 10 % of ticket sales excl. tax = -100',
+    'Subtotal after deductions = 890',
     'Promoter’s share, 50 % = 445',
     'Guarantee = 600',
     'The greater of the two = 600',
     'Costs: =1+1 = -900',
     'Costs: Piano = -200',
-    'The promoter owes the house = 500',
+    'The promoter owes the venue = 500',
   ])
 })
 
@@ -59,7 +59,7 @@ it('shows a settlement from an earlier release and deducts it from its supplemen
   expect(said(old)).toEqual(['Promoter’s share, 50 % = 50', 'Costs = -5', 'To pay out = 45'])
   expect(said(draft({ share: '90' }, 120_00, [old]), [old])).toEqual([
     'Promoter’s share, 50 % = 60',
-    'Settled in #1, before its costs = -50',
+    'Settled in #1, before costs = -50',
     'To pay out = 10',
   ])
 })

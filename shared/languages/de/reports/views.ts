@@ -24,7 +24,12 @@ export const viewsText: Catalogue['viewsText'] = {
   show: 'Anzeige',
   pages: {
     overview: { title: 'Überblick', about: ofSales, words: 'Umsatz Erlös Ziel Budget Geldeingang' },
-    'by-production': { title: 'Verkäufe nach Produktion', option: 'Produktion', about: ofSales },
+    'by-production': {
+      title: 'Verkäufe nach Produktion',
+      option: 'Produktion',
+      about: ofSales,
+      words: 'Stücke',
+    },
     'by-event': {
       title: 'Verkäufe nach Vorstellung',
       option: 'Vorstellung',
@@ -45,7 +50,12 @@ export const viewsText: Catalogue['viewsText'] = {
       about: 'Verkäufe und Umtausche nach Wochentag und Stunde, ohne Erstattungen und importierte Verkäufe.',
       words: 'Stoßzeiten',
     },
-    'by-seller': { title: 'Verkäufe nach Personal', option: 'Personal', about: ofSales },
+    'by-seller': {
+      title: 'Verkäufe nach Personal',
+      option: 'Personal',
+      about: ofSales,
+      words: 'Kassenkräfte',
+    },
     'by-method': {
       title: 'Verkäufe nach Zahlart',
       option: 'Zahlart',
@@ -67,6 +77,7 @@ export const viewsText: Catalogue['viewsText'] = {
     donors: {
       title: 'Spenden',
       about: 'Einschließlich gespendeter Erstattungen. Erstattete Spenden sind negativ.',
+      words: 'Spender',
     },
     'occupancy-by-production': {
       title: 'Auslastung nach Produktion',
@@ -78,7 +89,7 @@ export const viewsText: Catalogue['viewsText'] = {
     production: {
       title: 'Verkaufsverlauf',
       about: ofRun,
-      words: 'Produktionen Laufzeit Verkaufstempo Potenzial Vergleich Premiere',
+      words: 'wie läuft der Verkauf Produktionen Laufzeit Verkaufstempo Potenzial Vergleich Premiere',
     },
     prices: {
       title: 'Preise nach Zone',
@@ -127,6 +138,7 @@ export const viewsText: Catalogue['viewsText'] = {
     'due-by-production': {
       title: 'Zu erstatten nach Produktion',
       about: 'Noch nicht ausgezahlte Erstattungen. Öffnen Sie eine Produktion, um ihre Aufträge zu sehen.',
+      words: 'offene Erstattungen',
     },
     'due-back': {
       title: 'Zu erstatten nach Auftrag',
@@ -164,6 +176,10 @@ export const viewsText: Catalogue['viewsText'] = {
       about: 'Die verkauften Plätze einer Vorstellung, nach dem Abstand zwischen Verkauf und Vorstellung.',
       words: 'Plätze',
     },
-    settlement: { title: 'Erlös nach Preis', about: 'Alle bisherigen Verkäufe für eine Vorstellung.' },
+    settlement: {
+      title: 'Erlös nach Preis',
+      about: 'Alle bisherigen Verkäufe für eine Vorstellung.',
+      words: 'Termin Abrechnung',
+    },
   },
 }

@@ -113,7 +113,7 @@ export const viewsText = {
     production: page({
       title: 'Production sales',
       about: ofRun,
-      words: 'the run pace potential compare first night',
+      words: 'how is it selling the run pace potential compare first night',
     }),
     prices: page({
       title: 'Prices by zone',

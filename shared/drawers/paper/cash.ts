@@ -1,8 +1,33 @@
+import { amountOf } from '../figures'
 import { type MadeKind, movementWays } from '../movement'
-import { differenceMinor, type ShiftReportSection } from '../report'
+import { type Closing, differenceMinor, type ShiftReportSection } from '../report'
 import { type CashTotals, type Count, type CountedCash, type Shift, safe } from '../shift'
 import type { DocumentLine, DocumentSection, DocumentTexts } from './model'
 import { type DrawerDocumentWriter, fact, section, writerOf } from './writer'
+
+/** What a closed shift took in cash and by card, less refunds, and how the count differs from what was expected. */
+export function summaryLines({ shift, report }: Closing, words: DocumentTexts): DocumentLine[] {
+  const { cash = {}, cardMachines = [], cardsExpected } = shift.counts.at(-1) ?? {}
+  const byCurrency = report.sections.flatMap(figures => {
+    const { text, amount, total } = writerOf(words, figures.currency)
+    const takings = (['cash', 'card'] as const).map(method =>
+      total(text.takings[method], amountOf(figures.money.filter(row => row.method === method))),
+    )
+    const offMinor = differenceMinor(shift, figures)
+    return [
+      ...(shift.drawer === safe && figures.money.length === 0 ? [] : takings),
+      amount(text.cashExpected, figures.expectedMinor ?? 0),
+      amount(text.cashCounted, cash[figures.currency] ?? 0),
+      total(text.difference(offMinor), offMinor),
+    ]
+  })
+  const { text, total } = writerOf(words, shift.currency)
+  const cards = cardMachines.flatMap(({ terminalId, amountMinor }) => {
+    const offMinor = amountMinor - (cardsExpected?.[terminalId] ?? amountMinor)
+    return offMinor === 0 ? [] : total(text.cardDifference(terminalId), offMinor)
+  })
+  return [...byCurrency, ...cards]
+}
 
 /**
  * The lines from the float to the expected cash, followed by the counted cash.
@@ -122,9 +147,9 @@ export function otherCountSections(
   const { vouchers, cardMachines = [], cardsExpected, cardsOfShift } = count ?? {}
   const isCompared = redeemed !== undefined && (redeemed > 0 || vouchers !== undefined)
   return [
-    ...section(text.vouchers, [
+    ...section(text.voucherTitle, [
       ...(isCompared ? [{ label: text.redeemed, value: format.count(redeemed) }] : []),
-      ...(vouchers === undefined ? [] : [{ label: text.counted, value: format.count(vouchers) }]),
+      ...(vouchers === undefined ? [] : [{ label: text.vouchers, value: format.count(vouchers) }]),
     ]),
     ...cardMachines.flatMap(({ terminalId, amountMinor }) => {
       const counted = amount(text.counted, amountMinor)

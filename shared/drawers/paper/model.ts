@@ -42,6 +42,8 @@ export interface DrawerDocument {
   number: string
   /** Disclaimers under the title. */
   remarks: string[]
+  /** The figures that the signers sign for. If there are any, the document begins with them and the signature lines. */
+  summary?: DocumentLine[]
   facts: DocumentLine[]
   sections: DocumentSection[]
   /** The label under each signature line. */

@@ -4,7 +4,7 @@ import type { Interim } from '../contract'
 import { type PrintedNumbers, paperSeries } from '../paper-numbers'
 import type { Closing, ShiftReport } from '../report'
 import type { CashTotals, Shift } from '../shift'
-import { cashSections, countSections, otherCountSections } from './cash'
+import { cashSections, countSections, otherCountSections, summaryLines } from './cash'
 import type { DocumentLine, DocumentSection, DocumentTexts, DrawerDocument } from './model'
 import {
   giftSections,
@@ -43,6 +43,7 @@ export function zReport(closing: Closing, words: DocumentTexts): DrawerDocument 
     title: text.titles.z,
     number: text.numbered(z),
     remarks: backupRemarks(shift, writer),
+    summary: summaryLines(closing, words),
     facts: [
       ...shiftFacts(shift, writer),
       ...fact(text.closed, time(closing.at)),

@@ -14,6 +14,8 @@ const bottom = 790
 const lead = 13
 const titleHeight = 22
 const signersHeight = 64
+/** The distance between signature lines that are stacked beside a summary. */
+const signerStep = 38
 const small: TextStyle = { size: 8, color: ink.faint }
 
 const looks: Record<NonNullable<DocumentLine['look']> | 'plain', TextStyle> = {
@@ -54,10 +56,9 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedDocument): voi
     layouts.find(layout => paper.keepsSize || place(pen, paper, top, layout).at(-1)?.page === 1) ?? layouts[2]
   const placed = place(pen, paper, top, layout)
   const lowest = Math.max(top, ...placed.flatMap(item => (item.page === 1 ? item.y + lead : [])))
-  for (const [n, signer] of paper.signers.entries()) {
-    pen.rule(left + n * (column + gap), lowest + 48, column, ink.strong)
-    pen.line(signer, left + n * (column + gap), lowest + 60, column, small)
-  }
+  if (!paper.summary)
+    for (const [n, signer] of paper.signers.entries())
+      drawSigner(pen, signer, left + n * (column + gap), lowest + 48)
   for (const own of placed) {
     if (own.page > page) pen = beginPage(nextPage(), paper, ++page)
     if ('title' in own) drawTitle(pen, own, layout)
@@ -67,7 +68,7 @@ export function drawDrawerPaper(nextPage: () => Pen, paper: HeadedDocument): voi
 
 function place(
   pen: Pen,
-  { sections, signers }: HeadedDocument,
+  { sections, signers, summary }: HeadedDocument,
   top: number,
   layout: DrawerPageLayout,
 ): PositionedLine[] {
@@ -79,7 +80,7 @@ function place(
   const placed: PositionedLine[] = []
   let [page, at, y] = [1, 0, top]
   const isFull = (height: number) =>
-    y + height > bottom - (page === 1 && signers.length > 0 ? signersHeight : 0)
+    y + height > bottom - (page === 1 && signers.length > 0 && !summary ? signersHeight : 0)
   const nextColumn = () => {
     at = (at + 1) % columns
     if (at === 0) page++
@@ -117,7 +118,24 @@ function beginPage(pen: Pen, { venue, title, number, copy }: HeadedDocument, pag
   return pen
 }
 
-function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts }: HeadedDocument): number {
+function drawSigner(pen: Pen, signer: string, x: number, y: number): void {
+  pen.rule(x, y, column, ink.strong)
+  pen.line(signer, x, y + 12, column, small)
+}
+
+/** Draws the summary with the signature lines beside it. @returns their height */
+function drawSummary(pen: Pen, summary: DocumentLine[], signers: string[], top: number): number {
+  const layout = { columns: 2, scale: 1.15 }
+  const step = lead * layout.scale
+  for (const [n, line] of summary.entries())
+    drawLine(pen, { page: 1, x: left, y: top + 8 + n * step, line }, layout)
+  for (const [n, signer] of signers.entries())
+    drawSigner(pen, signer, left + column + gap, top + 18 + n * signerStep)
+  return Math.max(summary.length * step, signers.length * signerStep) + 8
+}
+
+function drawHead(pen: Pen, paper: HeadedDocument): number {
+  const { venue, issuer, title, number, copy, remarks, summary, signers, facts } = paper
   pen.line(venue.name, left, 56, width * 0.6, { size: 17, weight: 800, spacing: -0.2 })
   pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: venue.accent })
   pen.line(copy ? `${copy} · ${number}` : number, left, 74, width, { size: 12, weight: 700, align: 'right' })
@@ -131,6 +149,7 @@ function drawHead(pen: Pen, { venue, issuer, title, number, copy, remarks, facts
     pen.line(remark, left, y, width, { size: 10, weight: 600 })
     y += 15
   }
+  if (summary) y += drawSummary(pen, summary, signers, y)
   const rows = Math.ceil(facts.length / 2)
   pen.box(left - 8, y - 4, width + 16, rows * lead + 14, ink.ground, 4)
   for (const [n, { label, value = '' }] of facts.entries()) {

@@ -204,6 +204,25 @@ it('shows refunds separately, gift cards as a liability, same-day versus advance
   })
 })
 
+it('begins a Z report with cash, cards, the difference and the lines to sign', async () => {
+  const roll = createPaper(rollWidth[80].dots)
+  const [sheet] = createDecoder()
+    .take(await rollBytes({ is: 'drawer', paper: paperOf(z) }, 80))
+    .flatMap(command => roll.take(command) ?? [])
+  const lines = sheet?.lines.map(line => line.trim().replace(/ +/g, ' ').replace(/_+/, '_')).filter(Boolean)
+  expect(lines?.slice(2, 14)).toEqual([
+    'No. 12',
+    'Cash takings €870.00',
+    'Card takings €1,200.00',
+    'Cash expected, incl. float €520.00',
+    'Cash counted €515.00',
+    expect.stringMatching(/^Difference, short .€5\.00$/),
+    'Card difference at T02 €5.00',
+    ...['_', 'Cashier', '_', 'Manager'],
+    'Business day 20 Nov 2026',
+  ])
+})
+
 it.each(['en', 'de'] as const)('fits a full Z report on one page in %s', async language => {
   const pdf = await drawerPdf(paperOf(z, language))
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1)

@@ -8,7 +8,7 @@ const codeLetters = /.{1,32}/g
 
 /** An X or Z report, a provisional count or a slip for the roll. A copy is marked at both ends. */
 export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promise<void> {
-  const { venue, copy } = paper
+  const { venue, copy, summary } = paper
   const print = (line: DocumentLine) => rollLine(roll, line)
   await roll.text(venue.name, { bold: true, align: 'center' }, 3)
   for (const line of [venue.address ?? '', ...paper.issuer]) await roll.text(line, { align: 'center' }, 3)
@@ -18,6 +18,11 @@ export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promis
   if (copy) await roll.banner(copy)
   for (const remark of paper.remarks) await roll.text(remark, { align: 'center' }, 4)
   roll.space()
+  if (summary) {
+    for (const line of summary) await print(line)
+    await rollSigners(roll, paper)
+    roll.space()
+  }
   for (const line of paper.facts) await print(line)
   for (const { title, lines } of paper.sections) {
     roll.space()
@@ -25,12 +30,16 @@ export async function rollDrawerPaper(roll: Roll, paper: HeadedDocument): Promis
     roll.rule()
     for (const line of lines) await print(line)
   }
+  if (!summary) await rollSigners(roll, paper)
+  if (copy) await roll.banner(copy)
+}
+
+async function rollSigners(roll: Roll, paper: HeadedDocument): Promise<void> {
   for (const signer of paper.signers) {
     for (let lines = 0; lines < 3; lines++) roll.space()
     await roll.text('_'.repeat(rollWidth[roll.width].columns))
     await roll.text(signer, {}, 2)
   }
-  if (copy) await roll.banner(copy)
 }
 
 /** Nothing is truncated: a label that leaves no room for its value gets its own lines. */

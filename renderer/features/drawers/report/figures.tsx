@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes'
 
 const looks: Record<NonNullable<DocumentLine['look']>, string> = {
   head: 'pt-2 text-label',
-  sum: 'border-line border-t text-panel',
+  sum: 'border-line not-first:border-t text-panel',
   text: 'text-ink-soft',
   code: 'font-mono text-ink-soft text-meta',
 }

@@ -36,6 +36,12 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   manager: 'Leitung',
   total: 'Summe',
 
+  summary: 'Übersicht',
+  takings: { cash: 'Bareinnahmen', card: 'Karteneinnahmen' },
+  cashExpected: 'Soll mit Anfangsbestand',
+  cashCounted: 'Bargeld, gezählt',
+  cardDifference: till => `Kartendifferenz an ${till}`,
+
   ways: { in: 'Zahlungen', out: 'Erstattungen', corrected: 'Umgebuchte Zahlungen' },
   nets: 'Saldo je Zahlart',
   noticed: 'Stornos und Rechnungen',
@@ -123,7 +129,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   countNumbered: number => `Zählung ${number}`,
   wasProvisional: 'vorläufig',
   vouchers: 'Papiergutscheine',
-  redeemed: 'Eingelöst',
+  voucherTitle: 'Gutscheine',
+  redeemed: 'Eingelöst, auch getippte Codes',
   cardMachine: till => `Kartenterminal an ${till}`,
   cards: { ofShift: 'Diese Schicht', outside: 'Außerhalb der Schicht', expected: 'Soll, ganzer Tag' },
   cardDay: {

@@ -37,6 +37,12 @@ export const drawerPaperText = {
   manager: 'Manager',
   total: 'Total',
 
+  summary: 'Summary',
+  takings: { cash: 'Cash takings', card: 'Card takings' },
+  cashExpected: 'Cash expected, incl. float',
+  cashCounted: 'Cash counted',
+  cardDifference: (till: string) => `Card difference at ${till}`,
+
   ways: { in: 'Payments taken', out: 'Refunds paid', corrected: 'Payments corrected' },
   nets: 'Balance by method',
   noticed: 'Voids and invoices',
@@ -125,7 +131,8 @@ export const drawerPaperText = {
   countNumbered: (number: number) => `Count ${number}`,
   wasProvisional: 'provisional',
   vouchers: 'Paper vouchers',
-  redeemed: 'Redeemed',
+  voucherTitle: 'Vouchers',
+  redeemed: 'Redeemed, incl. typed codes',
   cardMachine: (till: string) => `Card terminal at ${till}`,
   cards: { ofShift: 'This shift', outside: 'Outside this shift', expected: 'Expected, whole day' },
   cardDay: {

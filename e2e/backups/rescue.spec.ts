@@ -88,7 +88,7 @@ test(
       await orders.open()
       await orders.openOrder(known)
       await expect(page.getByText('This order may be incomplete')).toBeVisible()
-      await orders.act(/^Add a note/).click()
+      await orders.choose(/^Add a note/)
       await expect(orders.acts.getByRole('form', { name: 'Last printed numbers' })).toBeVisible()
     })
 

@@ -65,7 +65,7 @@ test(
         await page.keyboard.press('F2')
         await counter.pay.click()
         await counter.lastSale.getByRole('link').click()
-        await new OrdersPage(page).act(/^Exchange/).click()
+        await new OrdersPage(page).choose(/^Exchange/)
         await expect(new ExchangePage(counter).strip).toContainText('0 of 1 chosen')
         await page.keyboard.press('F1')
         await expect(counter.tender).toContainText('To pay')

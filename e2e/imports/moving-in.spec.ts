@@ -123,7 +123,7 @@ test(
     await expect(page.getByRole('heading', { level: 1, name: /X00-/ })).toBeVisible()
     await expect(main).toContainText('Jörg Gast4')
     const orders = new OrdersPage(page)
-    await orders.act(/Refund/).click()
+    await orders.choose(/Refund/)
     await expect(orders.confirm).toBeDisabled()
     await orders.acts.getByText('Gift card', { exact: true }).click()
     await expect(orders.acts.getByRole('textbox', { name: /code/i })).toBeFocused()
@@ -203,7 +203,7 @@ test('the difference on a cheaper ticket is refunded by the method the cashier c
   }
   await page.getByRole('link', { name: 'Counter' }).click()
   await scan(page, '009631008')
-  await new OrdersPage(page).act(/Exchange/).click()
+  await new OrdersPage(page).choose(/Exchange/)
   const exchange = new ExchangePage(counter)
   await expect(exchange.strip).toBeVisible()
   await page.keyboard.press('Alt+b')

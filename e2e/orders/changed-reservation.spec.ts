@@ -22,7 +22,7 @@ test(
     await counter.openEvent('Night Freight')
     const open = async () => {
       await page.evaluate(path => location.assign(path), path)
-      await expect(acts).toContainText('Remove tickets')
+      await expect(acts).toContainText('Take a deposit')
     }
     await open()
 
@@ -81,7 +81,7 @@ test('a collection keeps its merchandise item while a split payment is open', as
   await expect(lastSale).toContainText('not paid yet')
   const number = await counter.orderNumber()
   await lastSale.getByRole('link').click()
-  await orders.act(/^Take payment/).click()
+  await orders.choose(/^Take payment/)
   await orders.act(/^Programme/).click()
   await press('2', '0', 'F9')
   await expect(orders.acts).toContainText('Card terminal')

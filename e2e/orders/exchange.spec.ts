@@ -79,7 +79,7 @@ test(
     await expect(orders.timeline).toContainText('Exchanged')
     await expect(orders.timeline).toContainText('€8.00 more')
     await expect(orders.timeline).toContainText(/Returned: .*Row S, seat \d+.*Received: .*Row P, seat/)
-    await expect(orders.act(/^Void/)).toContainText('These tickets have been exchanged.')
+    await expect(await orders.action(/^Void/)).toContainText('These tickets have been exchanged.')
   },
 )
 
@@ -95,7 +95,7 @@ test('one ticket moves to another seat at no charge with the shortcut, the seat 
     .getByRole('checkbox', { name: /^Select / })
     .last()
     .check()
-  await orders.act(/^Exchange 1 ticket/).click()
+  await orders.choose(/^Exchange 1 ticket/)
   const exchange = new ExchangePage(counter)
   await expect(exchange.strip).toContainText('0 of 1 chosen')
   const seat = await take(counter, 'Balcony, row R')
@@ -324,7 +324,7 @@ test(
     await orders.acts.getByText(/^Charged/).click()
     await orders.confirm.click()
     await expect(orders.timeline).toContainText('Card charged but exchange not completed: refund due')
-    await orders.act('Pay the refund due').click()
+    await orders.choose('Pay the refund due')
     await orders.confirm.click()
     await expect(orders.timeline).toContainText(/Refund paid€\d/)
     const order = await storedOrder(till, number)

@@ -37,7 +37,7 @@ test(
       .getByRole('checkbox', { name: /^Select / })
       .nth(1)
       .check()
-    await orders.act(/^Refund/).click()
+    await orders.choose(/^Refund/)
     await expect(orders.confirm).toContainText('Refund €16.00 in cash')
     await orders.confirm.click()
 
@@ -45,9 +45,12 @@ test(
     await expect(page.getByText(/Partly refunded/)).toBeVisible()
     await expect(orders.timeline).toContainText('Refunded')
     await expect(orders.timeline).toContainText('Aoife Sexton at T01')
-    await expect(orders.act(/^Void/)).toBeDisabled()
-    await expect(orders.act(/^Void/)).toContainText('Part of this order has been returned.')
     await expectAccessible(page)
+    const voiding = await orders.action(/^Void/)
+    await expect(voiding).toBeDisabled()
+    await expect(voiding).toContainText('Part of this order has been returned.')
+    await orders.closeMenu()
+    await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
     await page.close()
   },
 )
@@ -61,6 +64,19 @@ test('an accidental sale is voided straight away, using only the keyboard', asyn
   await page.keyboard.type(number)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+  await expect(orders.acts.getByRole('button')).toHaveText([
+    /^Exchange/,
+    /^Refund/,
+    /^Reprint/,
+    'More actions',
+  ])
+  // The Enter that chooses from the menu must not also confirm the form.
+  await orders.act('More actions').press('Enter')
+  await expect(orders.menu.getByRole('menuitem', { name: /^Void/ })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(orders.confirm).toContainText('Void and refund €32.00')
+  await page.keyboard.press('Escape')
+  await expect(orders.act('More actions')).toBeEnabled()
   await page.keyboard.press('Alt+v')
   await expect(orders.confirm).toContainText('Void and refund €32.00')
   await page.keyboard.press('Enter')
@@ -81,6 +97,28 @@ test('a counter reservation is found by name and collected in two parts, and the
 
   const orders = new OrdersPage(counter.page)
   await orders.open()
+  await test.step('the filters find it too, and are still set after opening it', async () => {
+    const filters = counter.page.getByRole('group', { name: 'Filters' })
+    const found = orders.list.getByRole('link', { name: number })
+    await filters.getByLabel('Status').selectOption('Unpaid reservations')
+    await filters.getByLabel('Ordered from').fill('today')
+    await expect(orders.list.getByText('Sold', { exact: true })).toHaveCount(0)
+    await found.click()
+    await counter.page.getByRole('main').getByRole('link', { name: 'Orders' }).click()
+    await expect(filters.getByLabel('Status')).toHaveValue('reserved')
+    await filters.getByLabel('Ordered until').fill('soon')
+    await filters.getByLabel('Ordered until').press('Enter')
+    await expect(filters).toContainText('Enter a date')
+    await filters.getByLabel('Ordered until').fill('1 Jan 2020')
+    await expect(counter.page.getByText('No orders match these filters')).toBeVisible()
+    await filters.getByRole('button', { name: 'Clear filters' }).click()
+    await filters.getByLabel('Payment method').selectOption('Cash')
+    await expect(counter.page.getByText('Showing the first 20 orders.')).toBeVisible()
+    await expect(found).toBeHidden()
+    await counter.page.getByRole('button', { name: 'Show more' }).click()
+    await expect(orders.list.getByRole('link')).toHaveCount(40)
+    await filters.getByRole('button', { name: 'Clear filters' }).click()
+  })
   await orders.find('oyelaran')
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   await expect(counter.page.getByText('Reserved').first()).toBeVisible()
@@ -134,7 +172,7 @@ test(
     await here.open()
     await here.openOrder(number)
 
-    await there.act(/^Refund/).click()
+    await there.choose(/^Refund/)
     await there.acts.getByRole('button', { name: 'All 2 tickets' }).click()
     await there.confirm.click()
     await expect(

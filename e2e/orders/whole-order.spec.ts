@@ -29,7 +29,7 @@ test('a deposit after a declined card shows its change, and its collection canno
   await press('Control+z', 'Enter')
   await expect(counter.notice).toContainText('click the order number to open the order')
   await lastSale.getByRole('link').click()
-  await expect(acts).toContainText('Void')
+  await expect(acts).toContainText('Reprint tickets')
   await press('Alt+v')
   await expect(acts).toContainText(
     /reservation will not be restored.*deposit of €30\.00.*supervisor must approve/,
@@ -49,7 +49,7 @@ test('Enter neither releases nor voids a whole order when only part of it is sel
     await counter.openEvent(event)
     await press('3', 'F1', ...making, 'Enter')
     await lastSale.getByRole('link').click()
-    await expect(acts).toContainText(instead)
+    await expect(acts).toContainText('More actions')
     await press('1', key, 'Enter', 'Enter')
     await expect(acts).toContainText(`use ${instead}`)
     await expect(acts).toContainText('Cancel the whole order?')

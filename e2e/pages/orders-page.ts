@@ -5,12 +5,14 @@ export class OrdersPage {
   readonly search: Locator
   readonly list: Locator
   readonly acts: Locator
+  readonly menu: Locator
   readonly timeline: Locator
 
   constructor(readonly page: Page) {
     this.search = page.getByRole('textbox', { name: 'Find an order' })
     this.list = page.getByRole('table', { name: 'Orders' })
     this.acts = page.getByRole('complementary', { name: 'Actions' })
+    this.menu = page.getByRole('menu', { name: 'More actions' })
     this.timeline = page.getByRole('region', { name: 'History' })
   }
 
@@ -32,6 +34,28 @@ export class OrdersPage {
     await expect(this.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
   }
 
+  /** Waits for the order's actions and finds one, opening the menu if the page does not lead with it. */
+  async action(name: string | RegExp): Promise<Locator> {
+    const [button, more] = [this.act(name), this.act('More actions')]
+    await expect(button.or(more).first()).toBeEnabled()
+    if (await button.isVisible()) return button
+    if (!(await this.menu.isVisible())) await more.click()
+    return this.menu.getByRole('menuitem', { name })
+  }
+
+  /** Chooses one of the order's actions, wherever the page shows it. */
+  async choose(name: string | RegExp): Promise<void> {
+    await (await this.action(name)).click()
+  }
+
+  /** Closes the menu of actions and returns the focus to the page. */
+  async closeMenu(): Promise<void> {
+    await this.page.keyboard.press('Escape')
+    await expect(this.menu).toBeHidden()
+    await this.act('More actions').blur()
+  }
+
+  /** A button in the side panel, such as one in the open form. */
   act(name: string | RegExp): Locator {
     return this.acts.getByRole('button', { name })
   }

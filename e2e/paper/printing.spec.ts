@@ -114,7 +114,7 @@ test(
     const orders = new OrdersPage(page)
     await orders.open()
     await orders.openOrder(number)
-    await orders.act(/^Reprint tickets/).click()
+    await orders.choose(/^Reprint tickets/)
     await orders.confirm.click()
     await printer.printed(5)
     for (const sheet of printer.sheets.slice(2)) expect(sheet.lines.join('\n')).toContain('REPRINT 2')

@@ -1,6 +1,7 @@
 import { countKeys } from '../drivers/counted-keys'
 import { shownDocument } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
+import { OrdersPage } from '../pages/orders-page'
 
 test('a phone sale is handed over in six keys, a reservation takes one key per step, and a manual ticket is recorded once', async ({
   counter,
@@ -85,7 +86,7 @@ test('a phone sale is handed over in six keys, a reservation takes one key per s
     await expect(screen).toContainText(said)
   }
   await page.getByRole('row', { name: /^101/ }).getByRole('link').click()
-  await page.getByRole('button', { name: /^Void/ }).click()
+  await new OrdersPage(page).choose(/^Void/)
   await page.getByRole('complementary').getByRole('button', { name: /^Void/ }).last().click()
   await expect(screen).toContainText('Voided')
   await page.goto(`${tonight}/pack`)

@@ -9,7 +9,8 @@ export interface SelectProps<T extends string> {
   /** Whether the label is visible above the control, or only read by screen readers. */
   labelShown?: boolean
   value: T
-  options: readonly { value: T; label: string }[]
+  /** Options with a `group` are listed under that heading, after those without one. */
+  options: readonly { value: T; label: string; group?: string }[]
   onValue(value: T): void
   onKeyDown?: KeyboardEventHandler
   disabled?: boolean
@@ -19,6 +20,14 @@ export interface SelectProps<T extends string> {
 /** A native select for a short list of options. It works with every keyboard and screen reader. */
 export function Select<T extends string>(props: SelectProps<T>) {
   const { label, name, labelShown = true, value, options, onValue, disabled, size = 'medium' } = props
+  const optionsIn = (group: string | undefined) =>
+    options
+      .filter(option => option.group === group)
+      .map(option => (
+        <option key={option.value} value={option.value}>
+          {option.label}
+        </option>
+      ))
   return (
     <label className="grid content-start gap-1">
       <span className={labelShown ? 'text-label' : 'sr-only'}>{label}</span>
@@ -38,10 +47,11 @@ export function Select<T extends string>(props: SelectProps<T>) {
             { small: 'h-7', medium: 'h-8', touch: 'h-11' }[size],
           )}
         >
-          {options.map(option => (
-            <option key={option.value} value={option.value}>
-              {option.label}
-            </option>
+          {optionsIn(undefined)}
+          {[...new Set(options.flatMap(({ group }) => group ?? []))].map(group => (
+            <optgroup key={group} label={group}>
+              {optionsIn(group)}
+            </optgroup>
           ))}
         </select>
         <ChevronDown

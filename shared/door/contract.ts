@@ -10,6 +10,7 @@ const seat = z.object({
   placeLabel: z.string(),
   door: z.string().optional(),
   priceName: z.string(),
+  isGivenAway: z.boolean().optional(),
 })
 export type DoorSeat = z.infer<typeof seat>
 

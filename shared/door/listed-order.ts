@@ -3,7 +3,7 @@ import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
 import type { Exchange, Order, Place, TicketLine } from '../orders/order'
-import { isSamePlace, keptLines } from '../orders/order-rules'
+import { isGivenAway, isSamePlace, keptLines } from '../orders/order-rules'
 import { hasValidTickets, stateOf } from '../orders/order-states'
 
 export interface ListedTicket
@@ -16,6 +16,7 @@ export interface ListedTicket
   /** The places that may be printed on the ticket, including earlier ones after a move. */
   papers: string[]
   issue: number
+  isGivenAway?: boolean
   /** The season card that covers this ticket, and the card's valid issue number. */
   card?: { holderId: string; issue: number; paper: TicketIssue }
   /** The ticket exists only as this barcode from the venue's previous system, shared by its whole party. */
@@ -166,6 +167,7 @@ function listedTicket(
     papers,
     issue,
     gone,
+    ...(isGivenAway(order, line) && { isGivenAway: true }),
     ...(old?.partyCode &&
       issue === 1 &&
       isSamePlace(old, beforeMoves(order, line)) && { partyCode: old.partyCode }),

@@ -9,7 +9,7 @@ import { instant } from '../events/event'
 import { collectTender, refundMethod, tender } from '../selling/tender'
 import type { StepName } from '../users/approvals'
 import { approval } from '../users/approvals-contract'
-import { findOrders, foundOrders, orderView, whichOrder } from './find-orders'
+import { findOrders, foundOrders, orderView, performance, whichOrder } from './find-orders'
 import { order } from './order'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
@@ -50,6 +50,8 @@ export const ordersContract = {
     .errors(refusing('NOT_FOUND')),
   /** Finds orders by typed or scanned text, or lists the latest ones. */
   find: reads('cashier').input(findOrders).output(foundOrders),
+  /** The performances that orders can be filtered by, including past ones, earliest first. */
+  performances: reads('cashier').output(z.looseObject({ performances: z.array(performance) })),
   /** A live view of one order with the data for its page. Every change, from any till, sends a snapshot. */
   view: reads('cashier').input(whichOrder).output(feedOf(orderView, orderView)).errors(refusing('NOT_FOUND')),
 

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { id } from '../base/ids'
 import { price } from '../events/event'
 import { order } from './order'
+import { orderFilter } from './order-filter'
 import { orderState } from './order-states'
 import { place } from './place'
 
@@ -57,6 +58,8 @@ export const orderRow = z.looseObject({
   isErased: z.boolean().optional(),
   /** The number of merchandise items and gift cards originally sold. `keptGoods` is how many the order still has. */
   goods: z.number().optional(),
+  /** How many of `goods` are gift cards. */
+  giftCards: z.number().optional(),
   donatedMinor: z.number().optional(),
   /** The part of `returnedMinor` that the customer donated to the venue. */
   leftAsDonationMinor: z.number().optional(),
@@ -89,11 +92,16 @@ export type SeatNotSold = z.infer<typeof seatNotSold>
 /**
  * Searches orders by order, receipt or invoice number (`T03-000123`, `t3-123`, or `123` for any terminal), by a buyer's
  * name, email or username, by seat (`Row F 9`, optionally followed by words from the event name), or by ticket code or
- * order id. Can also list the latest orders. `after` is the previous page's `next`.
+ * order id. Can also list the latest orders, or those that pass a filter. `after` is the previous page's `next`.
  */
 export const findOrders = z.strictObject({
   of: z.discriminatedUnion('by', [
-    z.strictObject({ by: z.literal('text'), text: z.string().trim().min(1).max(400) }),
+    z.strictObject({
+      by: z.literal('text'),
+      text: z.string().trim().min(1).max(400),
+      filter: orderFilter.optional(),
+    }),
+    z.strictObject({ by: z.literal('filter'), filter: orderFilter }),
     z.strictObject({ by: z.literal('buyer'), username: z.string().min(1).max(120) }),
     z.strictObject({ by: z.literal('event'), eventId: id }),
     z.strictObject({ by: z.literal('recent'), at: z.enum(['this-terminal', 'all']) }),
@@ -110,11 +118,13 @@ export const foundOrders = z.looseObject({
   missing: z.array(orderRow.pick({ orderId: true, number: true, matched: true })).optional(),
   /** There were too many matching people or purchases, so some were left out. */
   isIncomplete: z.boolean().optional(),
+  /** The number of matching orders on all pages. It is known only for a filter without search text. */
+  total: z.number().optional(),
   next: z.string().optional(),
 })
 export type FoundOrders = z.infer<typeof foundOrders>
 
-const performance = z.looseObject({ eventId: id, name: z.string(), start: z.string() })
+export const performance = z.looseObject({ eventId: id, name: z.string(), start: z.string() })
 
 /** `people` maps usernames to names. `said` maps each step's `operationId` to the detail of its audit record. */
 export const orderView = z.looseObject({

@@ -276,6 +276,10 @@ export const nameOn = ({
 }: Pick<Order, 'customerName' | 'invoice' | 'erasedAt'>): string | undefined =>
   erasedAt ? undefined : (customerName ?? invoice?.buyer.name)
 
+/** Whether a ticket was given away, on a guest list or by a price override. It keeps the name of its price type. */
+export const isGivenAway = ({ guestOf }: Pick<Order, 'guestOf'>, line: TicketLine): boolean =>
+  line.priceMinor === 0 && (guestOf !== undefined || line.repriced !== undefined)
+
 /** When an order was made, according to its first receipt or its invoice. A reservation only records when its sale began. */
 export function madeAt({
   orderId,

@@ -1,8 +1,7 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import { Refusal } from '#shared/contract/refusals'
 import type { Uses } from '../../terminal/uses'
-import { readOrders } from '../orders'
-import { createOrderIndex, type OrderIndexEntry } from './order-index'
+import { type OrderIndexEntry, type Orders, readOrders } from '../orders'
 import { maySee } from './own-orders'
 
 const pageSize = 20
@@ -45,9 +44,9 @@ function firstAfter(
 }
 
 /** The API's order lists. Their positions are valid at every till. */
-export function createOrderLists(options: Uses<'connection' | 'replica'>) {
+export function createOrderLists(options: Uses<'connection' | 'replica'> & { orders: Orders }) {
   const { connection, replica } = options
-  const index = createOrderIndex(options)
+  const { index } = options.orders
   const read = (page: OrderIndexEntry[]) =>
     readOrders(
       connection,
@@ -97,6 +96,5 @@ export function createOrderLists(options: Uses<'connection' | 'replica'>) {
       const orders = (await read(page)).flatMap(({ order, kv }) => (kv.modRevision > revision ? [] : order))
       return { orders, position: [restoreEpoch, ...end].join('.'), hasMore: next !== undefined, isFromStart }
     },
-    close: index.close,
   }
 }

@@ -1,16 +1,9 @@
-import { type ApiKey, keyNameOf } from '#shared/api/api-keys'
-import { isAction } from '#shared/contract/actions'
+import type { ApiKey } from '#shared/api/api-keys'
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import { locksIn } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { orderKey, readOrders } from '../orders'
-
-/** The names of the API keys that own this order: the key that created it and the key that paid for it. */
-export const shopsOf = ({ seller, steps = [] }: Order): string[] =>
-  [seller, ...steps.filter(({ action }) => isAction(action, 'sale')).map(({ by }) => by)].flatMap(
-    actor => keyNameOf(actor) ?? [],
-  )
+import { orderKey, readOrders, shopsOf } from '../orders'
 
 export const maySee = (key: ApiKey, shops: readonly string[]): boolean =>
   key.task === 'read-sales' || shops.includes(key.name)

@@ -3,6 +3,7 @@ import { apiError } from '#shared/api/http/errors'
 import type { Clock } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import type { Recovery } from '../backups'
+import type { Orders } from '../orders'
 import type { Unattended } from '../selling'
 import { createOnce } from './calls'
 import { createChannels } from './channels'
@@ -44,6 +45,7 @@ function createRateLimit(clock: Pick<Clock, 'monotonic'>) {
 }
 
 interface ApiOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+  orders: Orders
   unattended(): Promise<Unattended>
   recovery: Pick<Recovery, 'isUnderWay'>
   freeToAll(): readonly string[]
@@ -62,7 +64,6 @@ export function createApi(options: ApiOptions) {
   const lease = createDayLease(options)
   const tally = createTally({ ...options, auditLog })
   const channels = createChannels(options)
-  const orderLists = createOrderLists(options)
   return {
     /** @throws `KEY_UNKNOWN`; `RECOVERING` while the keys might be out of date because they came from a backup */
     keyWith(secret: string): ApiKey {
@@ -79,12 +80,11 @@ export function createApi(options: ApiOptions) {
     sessions: createSessions({ ...options, lease }),
     programme: createProgramme(options),
     channels,
-    orderLists,
+    orderLists: createOrderLists(options),
     heldEvents: createHeldEvents(options),
     withinShare: createShares(options),
     close() {
       channels.close()
-      orderLists.close()
       return tally.close()
     },
   }

@@ -12,7 +12,7 @@ it('finds an order without tickets under its buyer, even after a void, and erase
   const goods = [{ kind: 'gift' as const, code: 'PLASTIC-1', priceMinor: 40_00 }]
   await page.selling.sellGoods({ orderId, goods, currency: 'EUR', buyer: username, payments: cash(40_00) })
   const found = async () => (await page.orders.find({ of: { by: 'buyer', username } })).rows
-  expect(await found()).toMatchObject([{ orderId, status: 'sold' }])
+  expect(await found()).toMatchObject([{ orderId, status: 'sold', goods: 1, giftCards: 1 }])
 
   await page.orders.setNote({ ...step(), orderId, note: 'For Mrs Zorn’s niece', seen: '' })
   await page.orders.void({ ...step(), orderId, reason: 'The wrong sum' })

@@ -4,14 +4,17 @@ import { scannedTicket } from '#shared/codes/ticket-code'
 import type { FindOrders, FoundOrders, OrderRow } from '#shared/orders/find-orders'
 import { type NumberKind, numberText } from '#shared/orders/numbers'
 import type { Order, Place } from '#shared/orders/order'
+import type { OrderFilter } from '#shared/orders/order-filter'
 import type { KeyValue } from '../../cluster/etcd/model'
 import { claimKey, keyspace, type StoredOrder } from '../../data/keyspace'
 import { lostSalesIn, withEventsNow } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { boughtBy, type Narrowing } from './bought-by'
 import { createCancelledSeats } from './cancelled-seats'
+import { ordersPassing } from './filtered'
 import { createKeptNames } from './kept-names'
 import { ordersWithOldCode } from './old-codes'
+import type { OrderIndex, OrderIndexEntry } from './order-index'
 import { mentions, type ParsedOrderQuery, readingsOf, terminalForm } from './readings'
 import { orderRow } from './rows'
 import { type SeatsFound, seatsNamed } from './seats'
@@ -28,6 +31,7 @@ type BuyerNames = NonNullable<OrderRow['buyer']>[]
 
 interface FindOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock'> {
   buyers: BuyerDirectory
+  index: OrderIndex
 }
 
 const pageSize = 20
@@ -56,7 +60,7 @@ interface OrderCandidates {
  * `recordThatGave`). The most recent orders are at the ends of the trails.
  */
 export function createOrderSearch(options: FindOptions) {
-  const { replica, clock, buyers } = options
+  const { replica, clock, buyers, index } = options
   const keptNames = createKeptNames(options)
   const whoLost = createCancelledSeats(options)
 
@@ -78,11 +82,19 @@ export function createOrderSearch(options: FindOptions) {
     return noted.map(orderKey => ({ orderKey, matched: 'number' }))
   }
 
-  const byName = async ({ text, year }: ParsedOrderQuery & { by: 'buyer' }): Promise<OrderCandidates> => {
-    const [customers, kept] = await Promise.all([
-      buyers.find(text, buyersAtMost + 1),
+  const byName = async (
+    { text, year }: ParsedOrderQuery & { by: 'buyer' },
+    passing?: OrderIndexEntry[],
+  ): Promise<OrderCandidates> => {
+    const [named, kept] = await Promise.all([
+      buyers.find(text, passing ? Infinity : buyersAtMost + 1),
       year ? [] : byNameKept(text),
     ])
+    // The limit must not hide the customers whose orders pass the filter, so they come first.
+    const owners = new Set(passing?.map(({ buyer }) => buyer))
+    const customers = named.toSorted(
+      (a, b) => Number(owners.has(b.username)) - Number(owners.has(a.username)),
+    )
     const people = [...customers.slice(0, buyersAtMost), ...staffNamed(options, text)]
     const usernames = people.map(({ username }) => username)
     const bought = await byBuyer(options, usernames, { limit: purchasesAtMost, year })
@@ -92,10 +104,19 @@ export function createOrderSearch(options: FindOptions) {
     }
   }
 
-  const byText = async (text: string): Promise<OrderCandidates & Pick<SeatsFound, 'notSold'>> => {
+  const byText = async (
+    text: string,
+    filter?: OrderFilter,
+  ): Promise<OrderCandidates & Pick<SeatsFound, 'notSold'>> => {
+    const passing = filter && (await ordersPassing(index, replica.state, filter))
+    const keys = passing && new Set(passing.map(({ orderId }) => keyspace.order.key(orderId)))
+    const filtered = (all: Candidate[]) => all.filter(({ orderKey }) => keys?.has(orderKey) ?? true)
     const scanned = scannedTicket(text)
     if (scanned)
-      return { candidates: [{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }], notSold: [] }
+      return {
+        candidates: filtered([{ orderKey: keyspace.order.key(scanned.orderId), matched: 'code' }]),
+        notSold: [],
+      }
     const notSold: SeatsFound['notSold'] = []
     let isIncomplete = false
     const readings = readingsOf(text)
@@ -112,7 +133,8 @@ export function createOrderSearch(options: FindOptions) {
           case 'number':
             return numbered
           case 'seat': {
-            const seats = seatsNamed(replica.state, reading, clock.now())
+            if (filter?.eventId) await replica.open([filter.eventId])
+            const seats = seatsNamed(replica.state, { ...reading, eventId: filter?.eventId }, clock.now())
             notSold.push(...seats.notSold.slice(0, 3))
             const lost = (await whoLost(seats.cancelled)).map(
               (orderId): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'seat' }),
@@ -120,7 +142,7 @@ export function createOrderSearch(options: FindOptions) {
             return [...(await byPlaces(options, seats.sold)), ...lost]
           }
           case 'buyer': {
-            const named = await byName(reading)
+            const named = await byName(reading, passing)
             isIncomplete ||= named.isIncomplete === true
             return named.candidates
           }
@@ -129,7 +151,11 @@ export function createOrderSearch(options: FindOptions) {
     ])
     // `R12` matches a receipt at every till, and those matches must not push seat R12 down the list.
     const isPaper = ({ matched }: Candidate) => Number(matched === 'receipt' || matched === 'invoice')
-    return { candidates: found.flat().sort((a, b) => isPaper(a) - isPaper(b)), notSold, isIncomplete }
+    return {
+      candidates: filtered(found.flat()).sort((a, b) => isPaper(a) - isPaper(b)),
+      notSold,
+      isIncomplete,
+    }
   }
 
   async function find({ of, after }: FindOrders): Promise<FoundOrders> {
@@ -142,8 +168,14 @@ export function createOrderSearch(options: FindOptions) {
       }
       case 'event':
         return { ...(await pageOf(options, await byEvent(options, of.eventId), after)), notSold: [] }
+      case 'filter': {
+        const candidates = (await ordersPassing(index, replica.state, of.filter)).map(
+          ({ orderId }): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'recent' }),
+        )
+        return { ...(await pageOf(options, candidates, after)), notSold: [], total: candidates.length }
+      }
       case 'text': {
-        const { candidates, notSold, isIncomplete } = await byText(of.text)
+        const { candidates, notSold, isIncomplete } = await byText(of.text, of.filter)
         const missing = missingAmong(options, candidates)
         return {
           ...(await pageOf(options, candidates, after)),

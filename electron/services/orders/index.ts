@@ -8,6 +8,7 @@ export { cameOf, type Entered, readEarlierEntries, readEntries, strayCodeId, str
 export { asFirstPaid } from './first-paid'
 export { type EventParty, manualTicketOrderIds, orderIdsOf, orderIdsToRefund } from './of-event'
 export { ordersWithOldCode } from './old-codes'
+export { type OrderIndexEntry, shopsOf } from './order-index'
 export { openBooks, orderEntries, type PastSale, saleEntries, type TillAuditChain } from './past-sales'
 export {
   allOrders,
@@ -27,5 +28,5 @@ export { recordThatGave, trailEnds } from './trail'
 /** The contract's `orders` domain is served by the selling service, because that service changes orders. */
 export const ordersCapability = capability({
   alsoIn: ['training', 'hosted'],
-  start: (terminal: Terminal) => ({ orders: createOrders(terminal) }),
+  start: (terminal: Terminal) => ({ orders: terminal.running.add(createOrders(terminal)) }),
 })

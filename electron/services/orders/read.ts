@@ -74,7 +74,7 @@ export async function* allOrders(
     where = () => true,
     idStart = '',
     ...at
-  }: { idStart?: string; where?(kv: KeyValue): boolean; revision?: number } = {},
+  }: { idStart?: string; where?(kv: KeyValue): boolean; revision?: number; pageSize?: number } = {},
 ): AsyncGenerator<OrderRecord> {
   for await (const { kvs } of connection.pages(keyspace.order.prefix() + idStart, at))
     for (const kv of kvs.filter(where)) {

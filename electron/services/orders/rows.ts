@@ -29,6 +29,7 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     events: eventsOf(order),
     ...(order.goods && {
       goods: order.goods.filter(({ kind }) => kind !== 'donation').length,
+      giftCards: order.goods.filter(({ kind }) => kind === 'gift').length,
       keptGoods: keptGoods(order).length,
     }),
     ...(donatedMinor(order) > 0 && { donatedMinor: donatedMinor(order) }),

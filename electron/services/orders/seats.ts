@@ -19,14 +19,18 @@ export interface SeatsFound {
   notSold: SeatNotSold[]
 }
 
+interface SeatQuery {
+  row: string
+  seat: string
+  words: readonly string[]
+  /** Searches only this performance, however old it is. Its claims must be loaded. */
+  eventId?: string | undefined
+}
+
 /** Looks up a seat by its printed row and number, in this terminal's replica. */
-export function seatsNamed(
-  state: ReplicaState,
-  asked: { row: string; seat: string; words: readonly string[] },
-  nowMs: number,
-): SeatsFound {
+export function seatsNamed(state: ReplicaState, asked: SeatQuery, nowMs: number): SeatsFound {
   const found: SeatsFound = { sold: [], cancelled: [], notSold: [] }
-  for (const { eventId, name, start, areas, cancellation } of eventsFor(state, asked.words, nowMs))
+  for (const { eventId, name, start, areas, cancellation } of eventsFor(state, asked, nowMs))
     for (const [areaId, kept] of areas) {
       const { area } = kept
       if (area?.value.kind !== 'seated') continue
@@ -70,7 +74,7 @@ const notSold = {
   [slotState.none]: 'blocked',
 } as const
 
-function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number) {
+function eventsFor(state: ReplicaState, { words, eventId: only }: SeatQuery, nowMs: number) {
   const events = [...state.inventories.values()].flatMap(({ event, areas }) =>
     event ? [{ ...event.value, areas }] : [],
   )
@@ -80,7 +84,9 @@ function eventsFor(state: ReplicaState, words: readonly string[], nowMs: number)
     return ahead >= 0 ? ahead : lookBackMs * 100 - ahead
   }
   return events
-    .filter(({ start, cancellation }) => cancellation || Date.parse(start) > nowMs - lookBackMs)
+    .filter(({ eventId, start, cancellation }) =>
+      only ? eventId === only : cancellation || Date.parse(start) > nowMs - lookBackMs,
+    )
     .filter(({ areas }) => [...areas.values()].some(({ area }) => area?.value.kind === 'seated'))
     .filter(({ name }) => answersTo(words.join(' '), name))
     .sort((one, other) => distance(one) - distance(other))

@@ -85,6 +85,7 @@ export function sellingRoutes(
         if (asked.of.by === 'recent') orders.loadNames()
         return found
       },
+      performances: async () => ({ performances: orders.performances() }),
       async *view({ orderId }, signal) {
         yield* orders.follow(orderId, signal)
       },

@@ -14,6 +14,9 @@ export const tallyWords = ({ sold, came, inside }: DoorTally, heads: number): st
 export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
   dotted(named(areaName), placeLabel !== areaName && named(placeLabel))
 
+export const priceWords = ({ priceName, isGivenAway }: DoorSeat): string =>
+  isGivenAway ? laterText.ordersText.complimentary : named(priceName)
+
 export const passedWords = ({ at, door, till }: Passed, timeZone: string): string =>
   till === tillElsewhere
     ? text.atOldDoor(timeOfDay(at, timeZone))

@@ -36,29 +36,36 @@ function partlyOver(recording: Recording) {
   order.lines = [...order.lines.slice(0, 1), ...later]
 }
 
+const list = {
+  path: '/orders',
+  answers: {
+    'orders.performances': {
+      performances: [{ eventId: 'salt', name: 'The Salt Road', start: '2026-03-20T19:30:00.000Z' }],
+    },
+  },
+}
+const finding = (answer: object) => ({ ...list, answers: { ...list.answers, 'orders.find': answer } })
 const reservation = { path: '/orders/:order', change: unpaid } as const
 
 export const states: Record<string, GalleryState> = {
-  'orders/full': { path: '/orders', shows: ({ ordersText }) => ordersText.noBuyer },
+  'orders/full': { ...list, shows: ({ ordersText }) => ordersText.noBuyer },
   'orders/empty': {
-    path: '/orders',
-    answers: { 'orders.find': { rows: [], notSold: [] } },
+    ...finding({ rows: [], notSold: [] }),
     shows: ({ ordersText }) => ordersText.nothingYet,
   },
   'orders/too-many': {
-    path: '/orders',
+    ...list,
     change({ answers }) {
       answers['orders.find'].isIncomplete = true
     },
     shows: ({ ordersText }) => ordersText.incomplete,
   },
   'orders/no-quorum': {
-    path: '/orders',
+    ...finding(refused),
     change: loseQuorum,
-    answers: { 'orders.find': refused },
     shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
   },
-  'orders/long-names': { path: '/orders', names: longNames, shows: () => longTitle },
+  'orders/long-names': { ...list, names: longNames, shows: () => longTitle },
   'order/full': { path: '/orders/:order', shows: ({ ordersText }) => ordersText.actHints.refund },
   'order/refund': {
     path: '/orders/:order',
@@ -104,7 +111,7 @@ export const states: Record<string, GalleryState> = {
     shows: ({ ordersText }) => ordersText.notThere,
   },
   'order/right-to-left': { path: '/orders/:order', names: rightToLeft, shows: () => arabicTitle },
-  'reservation/full': { ...reservation, shows: ({ ordersText }) => ordersText.acts.fewer },
+  'reservation/full': { ...reservation, shows: ({ ordersText }) => ordersText.acts.release },
   'reservation/collect': {
     ...reservation,
     keys: ['Alt+t'],

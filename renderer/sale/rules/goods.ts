@@ -37,8 +37,9 @@ export function goodsInShort(goods: readonly Pick<GoodsLine, 'kind'>[]): string 
 }
 
 /** An order's non-ticket items, for display in a list. */
-export const extrasOf = ({ goods, donatedMinor, currency }: OrderRow): string[] => [
-  ...(goods ? [basketText.goods.count(goods)] : []),
+export const extrasOf = ({ goods, giftCards = 0, donatedMinor, currency }: OrderRow): string[] => [
+  ...(goods && goods > giftCards ? [basketText.goods.count(goods - giftCards)] : []),
+  ...(giftCards ? [`${giftCards} × ${basketText.goods.gift}`] : []),
   // If an order's goods include no merchandise, it had a donation that was refunded.
   ...(goods === 0 && !donatedMinor ? [basketText.goods.donation] : []),
   ...(donatedMinor ? [`${basketText.goods.donation} ${formatMoney(donatedMinor, currency)}`] : []),

@@ -38,7 +38,14 @@ import type { CollectionTender } from './tenders'
 
 export type { CollectionTender, RefundMethod } from './tenders'
 
-type ServedOtherwise = 'get' | 'find' | 'view' | 'releaseReservation' | 'splitReservation' | 'settleStep'
+type ServedOtherwise =
+  | 'get'
+  | 'find'
+  | 'performances'
+  | 'view'
+  | 'releaseReservation'
+  | 'splitReservation'
+  | 'settleStep'
 
 /** All changes to an existing order. Each is one transaction, applied exactly once. */
 export interface OrderChanges

@@ -10,11 +10,10 @@ import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { reveal } from '../../../ui/reveal'
-import { named } from '../../../ui/text'
 import { isWriting, useFieldTakesTyping } from '../../../ui/use-field-takes-typing'
 import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
+import { dotted, passedWords, performanceWords, priceWords, seatWords, text } from '../words'
 import type { Who } from './use-door'
 
 interface Props {
@@ -267,10 +266,7 @@ function Party({ party, only, way, timeZone, onChosen, onBack, onOther }: PartyP
               >
                 <span className="text-label">{seatWords(ticket)}</span>
                 <span className="text-ink-soft">
-                  {dotted(
-                    named(ticket.priceName),
-                    ticket.used && text.used(passedWords(ticket.used, timeZone)),
-                  )}
+                  {dotted(priceWords(ticket), ticket.used && text.used(passedWords(ticket.used, timeZone)))}
                 </span>
               </button>
             </li>

@@ -5,7 +5,7 @@ import type { DoorResult } from '#shared/door/entry'
 import { classes } from '../../../ui/classes'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { named } from '../../../ui/text'
-import { dotted, passedWords, performanceWords, seatWords, text } from '../words'
+import { dotted, passedWords, performanceWords, priceWords, seatWords, text } from '../words'
 import { companionsOf, isOfNumber, isThrough, leading, signals } from './signal'
 import type { DoorAnswer } from './use-door'
 
@@ -72,7 +72,7 @@ export function VerdictPanel(props: { answer: DoorAnswer; timeZone: string; onOv
   const { result, seat, used, performance, doubt, question, isUnlisted, name, number } = verdict
   const alike = answer.verdicts.filter(one => one.result === result)
   const seats = [...new Set(alike.flatMap(one => (one.seat ? seatWords(one.seat) : [])))]
-  const prices = new Set(alike.flatMap(one => (one.seat ? named(one.seat.priceName) : [])))
+  const prices = new Set(alike.flatMap(one => (one.seat ? priceWords(one.seat) : [])))
   const advice: Partial<Record<DoorResult, string>> = {
     ...text.advice,
     refunded: withoutRefund(verdict)?.advice ?? text.advice.refunded,

@@ -1,4 +1,3 @@
-import { Lock } from 'lucide-react'
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react'
 import { useLocation } from 'wouter'
 import { unplaced } from '#shared/cancelling/called-off'
@@ -10,9 +9,7 @@ import { exchanging, useAsking, useExchange } from '../../../sale/page-till'
 import { asksPaperFirst, useDrawerQuestion } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
 import { chordOf } from '../../../ui/chord'
-import { classes } from '../../../ui/classes'
 import { focusPlace } from '../../../ui/focus-place'
-import { Kbd } from '../../../ui/kbd'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { orderOrigin } from '../../../ui/order-origin'
 import { isPaletteOpen } from '../../../ui/overlay'
@@ -23,16 +20,10 @@ import { useNow } from '../../../ui/use-now'
 import { DrawerQuestion } from '../../selling/drawer/drawer-question'
 import { partsKept } from '../../selling/tender/tender-store'
 import type { TicketSelection } from '../order/use-choice'
-import {
-  type ActName,
-  actsOf,
-  type FormName,
-  type OrderAction,
-  otherWayKey,
-  type WhyNot,
-} from '../rules/acts'
+import { type ActName, actsOf, type FormName, type OrderAction, otherWayKey } from '../rules/acts'
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
+import { ActList, whyNotText } from './act-list'
 import { dueInCashMinor, dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'
 import { ChooseFirst } from './choose-first'
 import { useOpenAct } from './open-act'
@@ -109,6 +100,8 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
       if (event.defaultPrevented || isPaletteOpen()) return
       const chord = chordOf(event)
       const act = acts.find(({ key }) => key === chord && !(key === 'Delete' && isTyping()))
+      // The open menu handles its own keys, except for the shortcuts that it lists.
+      if (!act && event.target instanceof Element && event.target.closest('[role=menu]')) return
       const isIdleEnter = chord === 'Enter' && focusPlace(document.activeElement) === 'page'
       const isCounterKey =
         !isLocked && !act && !opened && (isIdleEnter || /^(F[1-9]|F10|Ctrl\+[DZ])$/.test(chord))
@@ -206,72 +199,13 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
                 {view.order.status === 'other' ? ordersText.ofLaterRelease : ordersText.noActs}
               </p>
             ) : (
-              <ul className="grid gap-1">
-                {acts.map((act, n) => (
-                  <li key={act.name}>
-                    <ActButton
-                      act={act}
-                      name={nameOf(act)}
-                      isFirst={n === 0 && !['exchange', 'note', 'give-up'].includes(act.name)}
-                      disabled={isBusy}
-                      onPress={() => choose(act.name)}
-                    />
-                  </li>
-                ))}
-              </ul>
+              <ActList acts={acts} nameOf={nameOf} disabled={isBusy} onChoose={choose} />
             )}
           </>
         )}
       </section>
     </>
   )
-}
-
-function ActButton(props: {
-  act: OrderAction
-  name: string
-  isFirst: boolean
-  disabled: boolean
-  onPress: () => void
-}) {
-  const { act, name, isFirst, disabled, onPress } = props
-  const { whyNot } = act
-  return (
-    <button
-      type="button"
-      disabled={disabled || whyNot !== undefined}
-      aria-keyshortcuts={act.key}
-      onClick={onPress}
-      className={classes(
-        'flex min-h-11 w-full items-center gap-3 rounded-control border px-3 py-1 text-left transition-colors',
-        'disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken',
-        isFirst
-          ? 'border-accent-line bg-accent-soft enabled:hover:border-accent-fill'
-          : 'border-line-strong bg-surface enabled:hover:bg-hover',
-      )}
-    >
-      {whyNot && <Lock size={14} aria-hidden className="shrink-0 text-ink-off" />}
-      <span className="min-w-0 grow">
-        <span className={classes('block text-label', whyNot && 'text-ink-soft')}>{name}</span>
-        <span className={classes('block text-meta', whyNot ? 'text-ink-soft' : 'text-ink-faint')}>
-          {whyNot ? whyNotText(whyNot) : ordersText.actHints[act.name]}
-        </span>
-      </span>
-      <Kbd>{act.key}</Kbd>
-    </button>
-  )
-}
-
-function whyNotText(whyNot: WhyNot): string {
-  const { whyNot: text } = ordersText
-  return whyNot.why === 'too-late' ? text['too-late'](duration(whyNot.limitMs)) : text[whyNot.why]
-}
-
-const minuteMs = 60_000
-
-function duration(ms: number): string {
-  const minutes = Math.round(ms / minuteMs)
-  return minutes < 120 ? ordersText.minutes(minutes) : ordersText.hours(Math.round(minutes / 60))
 }
 
 /** Whether any part payments have been entered for this payment. */

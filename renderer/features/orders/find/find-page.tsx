@@ -1,5 +1,6 @@
 import { Inbox, ScanSearch } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { isFiltering } from '#shared/orders/order-filter'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
@@ -8,22 +9,25 @@ import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
-import { refresh, showRecent, useFinding } from './finding'
+import { FilterBar } from './filter-bar'
+import { isLatest, refresh, showRecent, useFinding } from './finding'
 import { MissingOrder } from './missing-order'
 import { type ListHandle, OrderList } from './order-list'
 import { SearchBar } from './search-bar'
 import { useLostHint } from './use-lost-hint'
 
-/** The order search and its results. Shows the latest orders when the search is empty. */
+/** The order search, its filters and its results. Shows the latest orders until something is searched for. */
 export function FindPage() {
-  const { rows, missing = [], isIncomplete, next, shownFor, busy, failure, recent, text } = useFinding()
+  const state = useFinding()
+  const { found, filter, shownFor, busy, failure, recent } = state
+  const { rows, missing = [], isIncomplete, next, total } = found
   const list = useRef<ListHandle>(null)
 
   useEffect(() => {
     void refresh()
   }, [])
 
-  const isRecent = text.trim() === ''
+  const isRecent = isLatest(state)
   return (
     <div className="flex h-full min-h-0 flex-col">
       <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
@@ -42,9 +46,13 @@ export function FindPage() {
           {busy && <Spinner size={14} />}
           {shownFor !== undefined &&
             !busy &&
-            ordersText.found(rows.length, next !== undefined || isIncomplete === true)}
+            ordersText.found(
+              total ?? rows.length,
+              total === undefined && (next !== undefined || isIncomplete === true),
+            )}
         </p>
       </header>
+      <FilterBar />
       {failure !== undefined && <Failure failure={failure} />}
       {isIncomplete && (
         <p className="shrink-0 border-line border-b bg-warn-soft px-4 py-2">{ordersText.incomplete}</p>
@@ -61,7 +69,7 @@ export function FindPage() {
         shownFor !== undefined &&
         !busy &&
         failure === undefined &&
-        missing.length === 0 && <Nothing text={shownFor.trim()} />
+        missing.length === 0 && <Nothing text={shownFor.trim()} isFiltered={isFiltering(filter)} />
       )}
     </div>
   )
@@ -80,7 +88,7 @@ function Failure({ failure }: { failure: unknown }) {
 
 /** Lists the seats that match the search but were not sold. */
 function NotSold() {
-  const notSold = useFinding(state => state.notSold)
+  const notSold = useFinding(state => state.found.notSold)
   const timeZone = useTimeZone()
   if (notSold.length === 0) return null
   return (
@@ -101,9 +109,15 @@ function NotSold() {
 /** Text this long without spaces is a scanned ticket code, so it cannot contain a typo. */
 const scannedLength = 60
 
-function Nothing({ text }: { text: string }) {
+function Nothing({ text, isFiltered }: { text: string; isFiltered: boolean }) {
   const isScanned = text.length > scannedLength && !text.includes(' ')
   const lostHint = useLostHint(text, isScanned)
+  if (isFiltered)
+    return (
+      <Empty icon={<ScanSearch size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.filter.nothing}>
+        {ordersText.filter.nothingHint}
+      </Empty>
+    )
   if (text === '')
     return (
       <Empty icon={<Inbox size={28} strokeWidth={1.5} aria-hidden />} title={ordersText.nothingYet}>

@@ -1,5 +1,6 @@
 import { create } from 'zustand'
-import type { FindOrders, FoundOrders, OrderRow, SeatNotSold } from '#shared/orders/find-orders'
+import type { FindOrders, FoundOrders } from '#shared/orders/find-orders'
+import { isFiltering, type OrderFilter } from '#shared/orders/order-filter'
 import { terminal } from '../../../transport'
 import { pause } from '../../../transport/waiting'
 
@@ -8,32 +9,24 @@ type Recent = (FindOrders['of'] & { by: 'recent' })['at']
 /** The search and its results so far. They are kept while an order is open, and cleared on leaving the screen. */
 export interface OrderSearchState {
   text: string
+  filter: OrderFilter
   /** Whether an empty search shows the latest orders from this till or from all tills. */
   recent: Recent
   /** Whether the user has set `recent` explicitly. Until they do, a till with no sales shows the orders from all tills. */
   isChosen: boolean
-  rows: readonly OrderRow[]
-  notSold: readonly SeatNotSold[]
-  missing: FoundOrders['missing']
-  isIncomplete: FoundOrders['isIncomplete']
-  next: string | undefined
-  /** The search that `rows` belongs to. Undefined before the first response. */
+  found: FoundOrders
+  /** The search text that `found` belongs to. Undefined before the first response. */
   shownFor: string | undefined
   busy: boolean
   failure: unknown
 }
 
+const blank = { text: '', filter: {}, found: { rows: [], notSold: [] }, shownFor: undefined, busy: false }
+
 export const useFinding = create<OrderSearchState>(() => ({
-  text: '',
+  ...blank,
   recent: 'this-terminal',
   isChosen: false,
-  rows: [],
-  notSold: [],
-  missing: [],
-  isIncomplete: false,
-  next: undefined,
-  shownFor: undefined,
-  busy: false,
   failure: undefined,
 }))
 
@@ -42,17 +35,25 @@ const pauseMs = 120
 
 let asking = new AbortController()
 
-const ofState = ({ text, recent }: OrderSearchState): FindOrders['of'] =>
-  text.trim() === '' ? { by: 'recent', at: recent } : { by: 'text', text: text.trim() }
+/** Whether the list shows the latest orders, because nothing is searched for or filtered by. */
+export const isLatest = ({ text, filter }: OrderSearchState): boolean =>
+  text.trim() === '' && !isFiltering(filter)
 
-async function found(state: OrderSearchState) {
+function ofState(state: OrderSearchState): FindOrders['of'] {
+  const { filter } = state
+  const text = state.text.trim()
+  if (isLatest(state)) return { by: 'recent', at: state.recent }
+  return text === '' ? { by: 'filter', filter } : { by: 'text', text, ...(isFiltering(filter) && { filter }) }
+}
+
+async function firstPage(state: OrderSearchState) {
   const from = async (recent: Recent) => ({
-    ...(await terminal.orders.find({ of: ofState({ ...state, recent }) })),
+    found: await terminal.orders.find({ of: ofState({ ...state, recent }) }),
     recent,
   })
-  if (state.isChosen || state.text.trim() !== '') return from(state.recent)
+  if (state.isChosen || !isLatest(state)) return from(state.recent)
   const own = await from('this-terminal')
-  return own.rows.length > 0 ? own : from('all')
+  return own.found.rows.length > 0 ? own : from('all')
 }
 
 /** Reruns the current search. A response that arrives after a newer search has started is discarded. */
@@ -65,47 +66,30 @@ async function ask(waitMs: number): Promise<void> {
   if (signal.aborted) return
   const state = useFinding.getState()
   try {
-    const { rows, notSold, missing, isIncomplete, next, recent } = await found(state)
-    if (!signal.aborted)
-      useFinding.setState({
-        rows,
-        notSold,
-        missing,
-        isIncomplete,
-        next,
-        recent,
-        shownFor: state.text,
-        busy: false,
-      })
+    const page = await firstPage(state)
+    if (!signal.aborted) useFinding.setState({ ...page, shownFor: state.text, busy: false })
   } catch (failure) {
     if (!signal.aborted) useFinding.setState({ failure, busy: false })
   }
 }
 
-/** Searches for `text`. Empty text shows the latest orders. */
-export function search(text: string): void {
-  useFinding.setState({ text })
+/** Searches for `text` among the orders that pass `filter`. */
+export function search(text: string, filter = useFinding.getState().filter): void {
+  useFinding.setState({ text, filter })
   void ask(pauseMs)
 }
 
+export const filterBy = (filter: OrderFilter): void => search(useFinding.getState().text, filter)
+
 export function showRecent(recent: Recent): void {
-  useFinding.setState({ recent, isChosen: true, text: '' })
+  useFinding.setState({ recent, isChosen: true, text: '', filter: {} })
   void ask(0)
 }
 
 /** Clears the search, so that the screen next opens with the latest orders. */
 export function forgetSearch(): void {
   asking.abort()
-  useFinding.setState({
-    text: '',
-    rows: [],
-    notSold: [],
-    missing: [],
-    isIncomplete: false,
-    next: undefined,
-    shownFor: undefined,
-    busy: false,
-  })
+  useFinding.setState(blank)
 }
 
 /** Reloads the list to pick up sales from other tills. */
@@ -121,13 +105,17 @@ export async function settled(): Promise<OrderSearchState> {
 
 /** Loads the next page of results. */
 export async function showMore(): Promise<void> {
-  const { next, rows, busy } = useFinding.getState()
-  if (next === undefined || busy) return
+  const { found, busy } = useFinding.getState()
+  if (found.next === undefined || busy) return
   const { signal } = asking
   useFinding.setState({ busy: true })
   try {
-    const more = await terminal.orders.find({ of: ofState(useFinding.getState()), after: next })
-    if (!signal.aborted) useFinding.setState({ rows: [...rows, ...more.rows], next: more.next, busy: false })
+    const { rows, next } = await terminal.orders.find({
+      of: ofState(useFinding.getState()),
+      after: found.next,
+    })
+    if (!signal.aborted)
+      useFinding.setState({ found: { ...found, rows: [...found.rows, ...rows], next }, busy: false })
   } catch (failure) {
     if (!signal.aborted) useFinding.setState({ failure, busy: false })
   }

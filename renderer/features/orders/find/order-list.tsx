@@ -27,7 +27,7 @@ export interface ListHandle {
 
 /** The search results, one order per row. The arrow keys move between rows and Enter opens an order. */
 export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<ListHandle> }) {
-  const next = useFinding(state => state.next)
+  const next = useFinding(state => state.found.next)
   const busy = useFinding(state => state.busy)
   const box = useRef<HTMLElement>(null)
   const links = () => [...(box.current?.querySelectorAll<HTMLElement>('[data-row-link]') ?? [])]
@@ -49,7 +49,7 @@ export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<L
       ref={box}
       aria-label={ordersText.title}
       onKeyDown={onKeyDown}
-      className="min-h-0 grow overflow-auto outline-offset-[-2px]"
+      className="min-h-0 grow scroll-py-11 overflow-auto outline-offset-[-2px]"
     >
       <table className="w-full min-w-220 table-fixed border-separate border-spacing-0">
         <caption className="sr-only">{ordersText.title}</caption>
@@ -86,7 +86,8 @@ export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<L
         </tbody>
       </table>
       {next !== undefined && (
-        <div className="p-3 text-center">
+        <div className="sticky bottom-0 flex items-center justify-center gap-3 border-line border-t bg-sunken p-1.5">
+          <p className="text-ink-soft">{ordersText.hasMore(rows.length)}</p>
           <Button size="small" busy={busy} onClick={() => void showMore()}>
             {ordersText.more}
           </Button>

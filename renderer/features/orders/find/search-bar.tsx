@@ -32,9 +32,9 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
   /** Opens the order if exactly one matches. Otherwise shows the results with the first order focused. */
   async function open() {
     if (text.trim() === '') return refresh()
-    const { rows, next, shownFor = '' } = await settled()
-    const [row, another] = rows
-    if (row && !another && !next) return navigate(foundOrderPath(row, shownFor))
+    const { found, shownFor = '' } = await settled()
+    const [row, another] = found.rows
+    if (row && !another && !found.next) return navigate(foundOrderPath(row, shownFor))
     navigate('/orders')
     // Wait one frame for the list to render.
     await new Promise(requestAnimationFrame)
@@ -56,7 +56,8 @@ export function SearchBar({ onDown, autoFocus = false }: { onDown?: () => void; 
         spellCheck={false}
         value={text}
         maxLength={400}
-        onChange={event => search(event.target.value)}
+        // An order's page has no list below the field and does not show the filters, so a search from there drops them.
+        onChange={event => search(event.target.value, onDown ? undefined : {})}
         onFocus={event => event.target.select()}
         onKeyDown={event => {
           if (event.key === 'Enter' && !event.nativeEvent.isComposing) keysWaitFor(open().then(() => true))

@@ -1,6 +1,6 @@
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
-import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { isGivenAway, isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { inListOrder, ownSeatOn, seatName } from '#shared/seasons/card'
 import { seasonNameOf } from '../../../sale/rules/season-name'
@@ -76,6 +76,7 @@ export function TicketsCard({ order, choice }: { order: Order; choice: TicketSel
                 key={`${ticketKey(line)} ${n}`}
                 line={line}
                 gone={gone}
+                priceName={isGivenAway(order, line) ? ordersText.complimentary : named(line.priceName)}
                 isOfExchange={
                   order.exchanges?.some(({ to }) => to.some(place => isSamePlace(place, line))) ?? false
                 }
@@ -105,6 +106,7 @@ export function TicketsCard({ order, choice }: { order: Order; choice: TicketSel
 function TicketRow({
   line,
   gone,
+  priceName,
   onPaper,
   currency,
   hasBoxes,
@@ -116,6 +118,7 @@ function TicketRow({
 }: {
   line: TicketLine
   gone: OrderTicketRow['gone']
+  priceName: string
   /** The seat printed on the customer's ticket, if a move has since changed it. */
   onPaper: NamedPlace | undefined
   currency: string
@@ -128,7 +131,7 @@ function TicketRow({
   chosen?: boolean
   onToggle?: () => void
 }) {
-  const { areaName, placeLabel, ticketName, priceName, priceMinor } = line
+  const { areaName, placeLabel, ticketName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
   const own = ownSeatOn(line)
   const about = [
@@ -164,9 +167,7 @@ function TicketRow({
         ) : (
           <span />
         )}
-        <span className="wrap-anywhere line-clamp-2 text-ink-soft text-meta leading-3.75">
-          {named(priceName)}
-        </span>
+        <span className="wrap-anywhere line-clamp-2 text-ink-soft text-meta leading-3.75">{priceName}</span>
         <span className={classes('text-right text-label', gone && 'text-ink-faint line-through')}>
           <Money minor={priceMinor} currency={currency} />
         </span>
@@ -179,7 +180,7 @@ function TicketRow({
             )}
             <input
               type="checkbox"
-              aria-label={ordersText.choose(`${named(title)}, ${named(priceName)}`)}
+              aria-label={ordersText.choose(`${named(title)}, ${priceName}`)}
               checked={chosen ?? false}
               onChange={onToggle}
               className="size-4 accent-accent-fill"

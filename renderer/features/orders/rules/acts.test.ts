@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Order } from '#shared/orders/order'
 import { anOrder, aRefund } from '../testing/order'
-import { actsOf, isLate } from './acts'
+import { actsOf, isLate, leadingActs } from './acts'
 
 const minuteMs = 60_000
 const soldAt = Date.parse('2026-11-21T18:00:00Z')
@@ -106,6 +106,17 @@ describe('the actions for an order', () => {
       'correct',
     ])
   })
+})
+
+it('leads with up to three available actions that suit the order’s state', () => {
+  const leading = (order: Order) => leadingActs(acts(order)).map(({ name }) => name)
+  const reserved = anOrder({ status: 'reserved', payments: [] })
+  const refunds = [aRefund({ status: 'due', lines: [] })]
+  expect(leading(anOrder())).toEqual(['exchange', 'refund', 'reprint'])
+  expect(leading(reserved)).toEqual(['collect', 'deposit', 'release'])
+  expect(leading(anOrder({ refunds }))).toEqual(['paid-back', 'exchange', 'refund'])
+  expect(leading({ ...reserved, refunds })).toEqual(['paid-back', 'release'])
+  expect(leading(anOrder({ status: 'void' }))).toEqual([])
 })
 
 it('gives each action a unique shortcut that is not a sales shortcut at the counter', () => {

@@ -82,6 +82,22 @@ const keys: Record<ActName, ActKey> = {
   'cancel-invoice': 'Alt+I',
 }
 
+/** The actions that an order's page can lead with, by the situation that calls for them. The most urgent come first. */
+const leadsWith = {
+  cardPending: ['settle'],
+  calledOff: ['money-back', 'other-date', 'gift-card', 'give-up'],
+  refundDue: ['paid-back'],
+  unpaid: ['collect', 'deposit', 'release', 'cancel-invoice'],
+  paid: ['exchange', 'refund', 'reprint'],
+} satisfies Record<string, ActName[]>
+
+/** Up to three of the order's actions to show as buttons. The rest, and any that are unavailable, go in the menu. */
+export const leadingActs = (acts: readonly OrderAction[]): OrderAction[] =>
+  Object.values(leadsWith)
+    .flat()
+    .flatMap(name => acts.find(act => act.name === name && !act.whyNot) ?? [])
+    .slice(0, 3)
+
 /** Opens the refund form in cases where `Alt+B` would refund immediately. */
 export const otherWayKey: ActKey = 'Alt+K'
 

@@ -17,6 +17,7 @@ export const inMethod = {
 
 export const actsText = {
   actsTitle: 'Aktionen',
+  moreActs: 'Weitere Aktionen',
   ofLaterRelease:
     'Eine neuere Version hat diesen Auftrag geändert. Aktualisieren Sie diese Kasse, um ihn zu bearbeiten.',
   noActs: 'Mit diesem Auftrag ist nichts mehr zu tun.',

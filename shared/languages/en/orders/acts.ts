@@ -18,6 +18,7 @@ export const inMethod: Record<PaymentMethod, string> = {
 /** Text for the actions on the order page and their forms. */
 export const actsText = {
   actsTitle: 'Actions',
+  moreActs: 'More actions',
   ofLaterRelease:
     'This order was changed by a newer version of the application. Update this till to work on it.',
   noActs: 'No actions are available for this order.',

@@ -1,12 +1,15 @@
 import { hash } from 'node:crypto'
 import { bulkhead } from 'cockatiel'
+import { keyNameOf } from '#shared/api/api-keys'
+import { isAction } from '#shared/contract/actions'
 import type { Order } from '#shared/orders/order'
+import { methodsOf, statusesOf } from '#shared/orders/order-filter'
+import { madeAt } from '#shared/orders/order-rules'
 import { readEach } from '../../cluster/etcd/read-keys'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import { restoreEpochIn } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { allOrders, type OrderRecord, orderIn } from '../orders'
-import { shopsOf } from './own-orders'
+import { allOrders, type OrderRecord, orderIn } from './read'
 
 /** The order fields that the lists filter and sort by. */
 export interface OrderIndexEntry extends Pick<Order, 'orderId' | 'number' | 'buyer' | 'startedAt'> {
@@ -14,6 +17,9 @@ export interface OrderIndexEntry extends Pick<Order, 'orderId' | 'number' | 'buy
   shops: string[]
   /** Includes events whose tickets were cancelled or exchanged. */
   eventIds: string[]
+  madeAtMs: number
+  statuses: string[]
+  methods: string[]
 }
 
 interface Indexed {
@@ -26,17 +32,37 @@ interface Indexed {
   entries: OrderIndexEntry[]
 }
 
+/** Small pages keep each pause for parsing short, so that the till can sell while the index is built. */
+const pageSize = 500
+
+/** The names of the API keys that own this order: the key that created it and the key that paid for it. */
+export const shopsOf = ({ seller, steps = [] }: Order): string[] =>
+  [seller, ...steps.filter(({ action }) => isAction(action, 'sale')).map(({ by }) => by)].flatMap(
+    actor => keyNameOf(actor) ?? [],
+  )
+
 function entryOf({ order, kv: { modRevision } }: OrderRecord): OrderIndexEntry {
   const { orderId, number, buyer, startedAt, lines, cancelled = [], exchanges = [] } = order
   const ever = [...lines, ...cancelled, ...exchanges.flatMap(({ from }) => from)]
   const eventIds = [...new Set(ever.map(({ eventId }) => eventId))]
-  return { orderId, number, buyer, startedAt, modRevision, shops: shopsOf(order), eventIds }
+  return {
+    orderId,
+    number,
+    buyer,
+    startedAt,
+    modRevision,
+    shops: shopsOf(order),
+    eventIds,
+    madeAtMs: Date.parse(madeAt(order)),
+    statuses: statusesOf(order),
+    methods: methodsOf(order),
+  }
 }
 
 /**
- * Keeps a small entry for each order, because the cluster cannot look up an order by shop or event once it has no places
- * left. The first call reads all orders; later calls read only those reported by the watch. Nothing is read from etcd's
- * history, so compaction has no effect.
+ * Keeps a small entry for each order, because the cluster cannot look up an order by status, day, payment method or
+ * shop, nor by event once it has no places left. The first call reads all orders; later calls read only those reported by
+ * the watch. Nothing is read from etcd's history, so compaction has no effect.
  */
 export function createOrderIndex({ connection, replica }: Uses<'connection' | 'replica'>) {
   let known: { era: string; entries: Map<string, OrderIndexEntry>; changed: Set<string> } | undefined
@@ -65,7 +91,8 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
     known = { era: restoreEpoch, entries, changed: new Set() }
     try {
       if (!before)
-        for await (const record of allOrders(connection)) entries.set(record.kv.key, entryOf(record))
+        for await (const record of allOrders(connection, { pageSize }))
+          entries.set(record.kv.key, entryOf(record))
       for await (const [key, kv] of readEach(connection, before?.changed ?? [])) {
         const order = orderIn(kv)
         if (kv && order) entries.set(key, entryOf({ kv, order }))
@@ -84,3 +111,4 @@ export function createOrderIndex({ connection, replica }: Uses<'connection' | 'r
     close,
   }
 }
+export type OrderIndex = ReturnType<typeof createOrderIndex>

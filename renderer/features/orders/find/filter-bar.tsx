@@ -1,0 +1,111 @@
+import { useState } from 'react'
+import { dayNumber, dayText } from '#shared/base/business-day'
+import { filterMethod, filterStatus, isFiltering, type OrderFilter } from '#shared/orders/order-filter'
+import { useTimeZone } from '../../../stores/terminal'
+import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { dayAndYear, dayKey, performanceName } from '../../../ui/dates'
+import { Select } from '../../../ui/select'
+import { ordersText } from '../../../ui/text/later'
+import { TypedDay } from '../../../ui/typed-day'
+import { readTyped } from '../../../ui/typed-moment'
+import { useRead } from '../../../ui/use-latest'
+import { filterBy, useFinding } from './finding'
+
+const text = ordersText.filter
+
+/** The filters of the order list. They apply to all the venue's orders, together with the search text. */
+export function FilterBar() {
+  const filter = useFinding(state => state.filter)
+  const timeZone = useTimeZone()
+  const today = dayKey(Date.now(), timeZone)
+  const { answer } = useRead(() => terminal.orders.performances())
+  const performances = (answer?.performances ?? []).map(({ eventId, name, start }) => ({
+    value: eventId,
+    label: performanceName({ eventName: name, eventStart: start }, timeZone),
+    group: dayKey(start, timeZone) < today ? text.past : text.upcoming,
+  }))
+  const choice = <Name extends 'status' | 'eventId' | 'method'>(
+    name: Name,
+    options: { value: NonNullable<OrderFilter[Name]>; label: string }[],
+  ) => (
+    <Select
+      label={text[name]}
+      value={filter[name] ?? ''}
+      options={[{ value: '', label: text.any }, ...options]}
+      onValue={value => filterBy({ ...filter, [name]: value || undefined })}
+    />
+  )
+  const day = (name: 'from' | 'until') => ({
+    label: text[name],
+    day: filter[name],
+    today,
+    onDay: (value: string | undefined) => filterBy({ ...filter, [name]: value }),
+  })
+  return (
+    <fieldset className="grid shrink-0 grid-cols-[repeat(5,minmax(0,--spacing(56)))_auto] justify-start gap-3 border-line border-b bg-surface px-4 py-2">
+      <legend className="sr-only">{text.title}</legend>
+      {choice(
+        'status',
+        filterStatus.options.map(value => ({ value, label: text.statuses[value] })),
+      )}
+      {choice('eventId', [
+        ...performances.filter(({ group }) => group === text.upcoming),
+        ...performances.filter(({ group }) => group === text.past).reverse(),
+      ])}
+      <DayFilter {...day('from')} />
+      <DayFilter {...day('until')} least={filter.from} />
+      {choice(
+        'method',
+        filterMethod.options.map(value => ({ value, label: ordersText.methods[value] })),
+      )}
+      <Button
+        kind="quiet"
+        className={isFiltering(filter) ? 'mt-5.5' : 'invisible'}
+        onClick={() => filterBy({})}
+      >
+        {text.clear}
+      </Button>
+    </fieldset>
+  )
+}
+
+/** Orders lie in the past, so `Sat` and `26 Dec` mean the latest such day. */
+function readDay(typed: string, today: string): string | undefined {
+  const days = [0, 6, 365].map(daysAgo =>
+    readTyped(typed, `${dayText(dayNumber(today) - daysAgo)}T00:00`, `${today}T00:00`)?.slice(0, 10),
+  )
+  return days.find(day => day && day <= today) ?? days[0]
+}
+
+/** Text that is not a date stays in the field with a message, and does not filter the list. */
+function DayFilter(props: {
+  label: string
+  day: string | undefined
+  today: string
+  least?: string | undefined
+  onDay(day: string | undefined): void
+}) {
+  const { label, day, today, least = '', onDay } = props
+  const [invalid, setInvalid] = useState('')
+  const [isTyping, setTyping] = useState(false)
+  const problem = day ? day < least && text.beforeFrom : invalid && text.noDay
+  return (
+    <TypedDay
+      label={label}
+      placeholder={text.any}
+      value={day ?? invalid}
+      written={day ? dayAndYear(`${day}T12:00Z`, 'UTC') : invalid}
+      day={day ?? ''}
+      read={typed => readDay(typed, today)}
+      error={(!isTyping && problem) || undefined}
+      onValue={value => {
+        const isDay = value === readDay(value, today)
+        setInvalid(isDay ? '' : value)
+        onDay(isDay ? value : undefined)
+      }}
+      onKeyDown={({ key }) => setTyping(key !== 'Enter')}
+      onBlur={() => setTyping(false)}
+    />
+  )
+}

@@ -1,12 +1,13 @@
 import { noOrder, withPassages } from '#shared/door/entry'
 import { listedOrder, ticketOn } from '#shared/door/listed-order'
+import type { Order } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { get, put, unchanged, valueAt } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import type { Uses } from '../../terminal/uses'
-import { orderIn, orderKey, ordersWithOldCode } from '../orders'
+import { type Orders, orderIn, orderKey, ordersWithOldCode } from '../orders'
 import { type DoorClusterLink, type DoorKeyValues, scansAtOnce } from './decide'
 import type { Knowledge } from './judge'
 import { type DoorScan, keyOf } from './own-scans'
@@ -17,16 +18,22 @@ const silentAfterMs = 5_000
 
 /** Reads and writes entries, and uploads the scans that the door decided offline. */
 export function createLink(
-  terminal: Uses<'connection' | 'replica' | 'clock' | 'log'>,
+  terminal: Uses<'connection' | 'replica' | 'clock' | 'log'> & { orders: Pick<Orders, 'buyerNamed'> },
   { list, own }: Knowledge,
 ): DoorClusterLink & { handingIn: BackgroundJob } {
   const { connection, replica } = terminal
+
+  /** The list has no name for an order of another day, such as a season card that is shown at the wrong door. */
+  async function buyerOf({ orderId, buyer }: Order): Promise<string | undefined> {
+    if (buyer === undefined || list.orders.has(orderId)) return list.orders.get(orderId)?.name
+    return (await terminal.orders.buyerNamed(buyer))?.name
+  }
 
   async function refresh(orderIds: readonly string[], keys: readonly string[]): Promise<DoorKeyValues> {
     const read = await readKeys(connection, [...orderIds.map(orderKey), ...keys])
     for (const orderId of new Set(orderIds)) {
       const order = orderIn(read.get(orderKey(orderId)))
-      if (order) list.takeOrder(listedOrder(order, nameOn(order) ?? list.orders.get(orderId)?.name))
+      if (order) list.takeOrder(listedOrder(order, nameOn(order) ?? (await buyerOf(order))))
       else list.dropImported(orderId)
     }
     for (const kv of keys.flatMap(key => read.get(key) ?? [])) list.takeEntry(kv)

@@ -248,8 +248,9 @@ it('reprices a season ticket as a whole', async () => {
 it('prints one card that admits once on each date, until it is reprinted', async () => {
   const { staff } = foyer
   const { sell, requestOf } = await openPackage(staff, 'spring', dates)
-  const order = await sell(requestOf(0), { isOnCard: true })
-  for (const eventId of [...dates, 'wide']) await startSoon(eventId)
+  await staff.customers.create({ username: 'ida', name: 'Ida Marsh' })
+  const order = await sell(requestOf(0), { isOnCard: true, buyer: 'ida' })
+  await startSoon('wide')
   const cardOf = async () => {
     const { base64 } = await staff.paper.pdf({ orderId: order.orderId, what: 'tickets' })
     return (await printedPages(Buffer.from(base64, 'base64'))).flatMap(page => page.codes)
@@ -259,8 +260,13 @@ it('prints one card that admits once on each date, until it is reprinted', async
     const { verdicts } = await staff.door.scan({ scanId: newId(), way: 'in', readings: [code] })
     return verdicts[0]?.result
   }
-  const [card, ...more] = await cardOf()
+  const [card = '', ...more] = await cardOf()
   expect(more).toEqual([])
+  await scan('wide', card)
+  expect((await staff.door.scan({ scanId: newId(), way: 'in', readings: [card] })).verdicts).toMatchObject([
+    { result: 'other-performance', name: 'Ida Marsh', performance: { eventId: first } },
+  ])
+  for (const eventId of dates) await startSoon(eventId)
   expect([
     await scan(first, card),
     await scan(first, card),

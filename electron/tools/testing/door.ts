@@ -19,7 +19,7 @@ export type TestDoor = Awaited<ReturnType<typeof startDoor>>
 
 /** Opens a door on a headless terminal and loads its list, without starting its background jobs. */
 export async function startDoor(
-  terminal: Omit<DoorFollowOptions, 'door'> & { waitMs?: number },
+  terminal: Omit<DoorFollowOptions, 'door'> & Parameters<typeof createLink>[0] & { waitMs?: number },
   choice: Partial<DoorChoice>,
 ) {
   const ownDir = await mkdtemp(join(tmpdir(), 'box-office-door-'))

@@ -24,8 +24,10 @@ test(
     await page.getByRole('button', { name: 'Start drill' }).click()
     await page.getByRole('link', { name: 'Counter' }).click()
     await page.getByRole('link', { name: /^node-\d is unreachable\. You can keep selling\.$/ }).click()
-    await expect(page.getByRole('article').filter({ hasText: 'unreachable' })).toHaveCount(1)
+    const rows = page.getByRole('table', { name: 'Nodes' }).getByRole('row')
+    await expect(rows.filter({ hasText: 'unreachable' })).toHaveCount(1)
     await expect(page.getByRole('heading', { name: 'Can we sell?' }).locator('..')).toContainText('Yes')
+    await expect(page.getByRole('table', { name: 'Latency and sales' })).toContainText(/New leader: node-\d/)
 
     await page.getByRole('link', { name: 'Maintenance' }).click()
     const over = page.getByRole('status').filter({ hasText: 'The drill is complete' })
@@ -50,6 +52,7 @@ test(
     await new SignInPage(page).signInAs('admin')
     await page.getByRole('link', { name: 'Cluster' }).click()
     await page.getByRole('link', { name: 'Maintenance' }).click()
+    await page.getByRole('button', { name: 'Advanced' }).click()
     await page.getByRole('button', { name: 'Defragment…' }).click()
     const warning = page.getByRole('status').filter({ hasText: /^1 sale is in progress/ })
     await expect(warning).toBeVisible()
@@ -78,6 +81,10 @@ test(
     await page.getByRole('link', { name: 'Cluster' }).click()
     const answer = page.getByRole('heading', { name: 'Can we sell?' }).locator('..')
     await expect(answer).toContainText('No')
+    await expect(page.getByRole('heading', { name: 'How fast is a sale?' }).locator('..')).toContainText(
+      'Stopped',
+    )
+    await expect(page.getByRole('table', { name: 'Latency and sales' })).toContainText('Outage')
     await expectAccessible(page)
 
     const toDo = page.getByRole('region', { name: 'Action needed' })
@@ -119,7 +126,8 @@ test('an integrity check reports success in plain language, and identifies an in
   await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
   await expect(page.getByText('"state": "sale"')).toBeVisible()
 
-  // The Health page shows the finding until a later check passes.
+  // The top bar and the Health page show the finding until a later check passes.
+  await expect(page.getByRole('button', { name: /^Sales status: \d issues?/ })).toBeVisible()
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
   await expect(page.getByText('A check found 1 error in the data')).toBeVisible()

@@ -68,8 +68,12 @@ test(
     await test.step('the diagram shows both computers, and a drill on the standby shows the pause', async () => {
       await expect(page.getByText(/^Office is the primary/)).toBeVisible(patiently)
       await expect(officeTile).toContainText('Leader')
-      await page.getByRole('button', { name: 'Advanced' }).click()
-      await expect(page.locator('body')).not.toContainText('does not have its address')
+      const rows = page.getByRole('table', { name: 'Nodes' }).getByRole('row')
+      await expect(rows).toHaveCount(3)
+      await expect(rows.filter({ hasText: 'standby' })).toContainText(
+        /learner.*healthy.*term \d.*of 4\.3.GB/,
+        patiently,
+      )
       await ownTile.getByRole('button').click()
       await page.getByRole('button', { name: 'Run a failure drill' }).click()
       await expectAccessible(page)
@@ -83,6 +87,7 @@ test(
         /is reachable again.*The node on T.* was stopped for a drill.*was added/,
       )
       await expect(story(office)).toContainText('is now the standby')
+      await expect(story(office)).not.toContainText(/Sales stopped|node-\d is unreachable/)
       await open(office, 'Counter')
     })
 
@@ -130,7 +135,7 @@ test(
     })
 
     await open(page, 'Backups')
-    await expect(page.getByText(/^Failed over to T\d\d today/)).toBeVisible()
+    await expect(page.getByText(/^Failed over to T\d\d \(.+\) today/)).toBeVisible()
     expect(await sellOne(page)).not.toMatch(/^T01/)
 
     await test.step('the dead till’s customer pays for the same basket at this till', async () => {

@@ -51,7 +51,7 @@ async function takeAll(page: Page): Promise<void> {
     .getByText(/is now the leader/)
     .first()
     .waitFor()
-  await page.getByText(/^Unreachable since/).waitFor()
+  await page.getByRole('cell', { name: /^unreachable/ }).waitFor()
   await take('cluster')
 }
 

@@ -13,6 +13,7 @@ test(
     await page.getByRole('link', { name: 'Cluster' }).click()
     await page.getByRole('link', { name: 'Cluster connection' }).click()
     await expect(page.getByText('This computer’s own cluster')).toBeVisible()
+    await expect(page.getByText(/etcdctl/)).toHaveCount(0)
     const addresses = page.getByLabel('Node addresses')
     const save = page.getByRole('button', { name: 'Use after a restart' })
 

@@ -9,4 +9,6 @@ export interface Home {
   readonly nodes?: RestartableCluster | undefined
   /** This computer's node agent, if the venue's computers are the cluster. */
   readonly nodeAgent?: NodeAgent | undefined
+  /** The nodes are being handed to a node agent, so their silence is no fault until this time on the monotonic clock. */
+  plannedPauseUntil?: number
 }

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
+import { Link } from 'wouter'
 import type { TerminalStatus } from '#shared/base/system-contract'
-import { warningsOf } from '../features/cluster/alerts/warnings'
+import { useToDo } from '../features/cluster/health/use-to-do'
 import { type DataNode, holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
 import { useTimeZone } from '../stores/terminal'
@@ -36,7 +37,7 @@ type NodeListItem = Pick<DataNode, 'name' | 'answers' | 'leader'> &
 function KnownNodes({ status, holders }: { status: TerminalStatus; holders: readonly DataNode[] }) {
   const text = appText.nodes
   const timeZone = useTimeZone()
-  const warnings = warningsOf(status)
+  const warnings = useToDo()
   const listed: readonly NodeListItem[] = holders.length > 0 ? holders : status.nodes
   const nodes = [...listed].sort((a, b) => a.name.localeCompare(b.name))
   return (
@@ -79,10 +80,17 @@ function KnownNodes({ status, holders }: { status: TerminalStatus; holders: read
       </dl>
       {warnings.length > 0 && (
         <section className="border-line border-t px-4 py-3">
-          <h3 className="text-label text-warn">{text.warnings}</h3>
+          <h3 className="text-label text-warn">
+            <Popover.Close
+              nativeButton={false}
+              render={<Link href="/cluster/health" className="underline" />}
+            >
+              {text.warnings}
+            </Popover.Close>
+          </h3>
           <ul className="mt-1 list-disc pl-4 text-ink-soft">
-            {warnings.map(({ about, says }) => (
-              <li key={about}>{says}</li>
+            {warnings.map(({ is, says }) => (
+              <li key={is}>{says}</li>
             ))}
           </ul>
         </section>

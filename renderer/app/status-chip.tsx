@@ -2,10 +2,9 @@ import { Popover } from '@base-ui/react/popover'
 import { CircleAlert, TriangleAlert } from 'lucide-react'
 import { lacksThirdVoter } from '#shared/computers/topology'
 import { mayCall } from '#shared/users/roles'
-import { warningsOf } from '../features/cluster/alerts/warnings'
+import { useToDo } from '../features/cluster/health/use-to-do'
 import { holdersOf } from '../features/computers/holders'
 import { useComputers } from '../stores/computers'
-import { useMissing } from '../stores/missing'
 import { useUser } from '../stores/session'
 import { useTimeZone } from '../stores/terminal'
 import { Dot, type Tone } from '../ui/chip'
@@ -61,22 +60,19 @@ export function StatusChip() {
   const { tone, box } = looks[state.is]
   // Only admins see node details and timings, since only they can act on them.
   const isAdmin = mayCall('admin', useUser()?.role)
-  const isIncomplete = useMissing(
-    ({ sales, conflicts, tills }) => sales.length + conflicts.length + tills.length > 0,
-  )
+  const toDo = useToDo()
   const nodes = state.is !== 'selling' ? [] : holders.length > 0 ? holders : state.status.nodes
   // Selling works, but is at risk.
-  const isWarned =
-    state.is === 'selling' &&
-    ((isIncomplete && !isAdmin) ||
-      isShort ||
-      nodes.some(node => !node.answers) ||
-      warningsOf(state.status).length > 0)
+  const isWarned = state.is === 'selling' && toDo.length > 0
+  // Green dots alone would suggest that all is well.
+  const dots = isWarned && nodes.every(node => node.answers) ? [] : nodes
   const computers =
     holders.length > 1 &&
     appText.chip.computers(holders.filter(({ answers }) => answers).length, isShort ? 3 : holders.length)
-  const warning = isAdmin ? computers : appText.chip.tell
-  const says = (isWarned && warning) || stateText(state)
+  const adminWarning =
+    (toDo.some(({ is }) => is === 'computers') && computers) || appText.chip.issues(toDo.length)
+  const warning = isAdmin ? adminWarning : appText.chip.tell
+  const says = isWarned ? warning : stateText(state)
   // An admin has the most screens, which leave no room for good news in a narrow window.
   const isHealthy = state.is === 'selling' && !isWarned
   const label = `${appText.chip.label}: ${says}${computers && says !== computers ? `, ${computers}` : ''}`
@@ -93,10 +89,10 @@ export function StatusChip() {
           <TriangleAlert size={14} aria-hidden className="shrink-0" />
         ) : (
           <span className="flex gap-0.5">
-            {nodes.map(node => (
+            {dots.map(node => (
               <Dot key={'id' in node ? String(node.id) : node.name} tone={node.answers ? 'ok' : 'danger'} />
             ))}
-            {nodes.length === 0 && <Dot tone={tone} />}
+            {dots.length === 0 && <Dot tone={isWarned ? 'warn' : tone} />}
           </span>
         )}
         <span className={classes('truncate', isAdmin && isHealthy && 'narrow:hidden')}>{says}</span>

@@ -1,6 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
+import { exampleHistory } from '../features/cluster/example-history'
 import { leader, topologyOf } from '../features/computers/example-topologies'
 import { doorAnswers } from '../features/door/example-answers'
 import { houseSeatsAnswers } from '../features/house-seats/examples'
@@ -53,6 +54,7 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
     'standstill.topology': topologyOf('one', [{ ...leader, name: 'T01' }]),
     ...houseSeatsAnswers(seated.value),
     'reports.targets': { months: { 'EUR 2026-02': 80_000_00, 'EUR 2026-03': 90_000_00 } },
+    'cluster.history': exampleHistory(answers['cluster.health']),
     'backups.drives': { drives: [] },
     'mail.server': { server: null },
     'mail.outbox': { hasServer: true, messages: [], count: 0 },

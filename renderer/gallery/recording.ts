@@ -101,7 +101,6 @@ async function ofCluster(till: TerminalClient) {
     'backups.missing': await first(till.backups.missing()),
     'integrityCheck.state': await first(till.integrityCheck.state(), ({ result }) => result !== undefined),
     'cluster.health': await first(till.cluster.health(), ({ lastBackup }) => lastBackup !== undefined),
-    'cluster.history': await till.cluster.history(),
     'readiness.look': await till.readiness.look({}),
     'readiness.computer': await till.readiness.computer({}),
     'access.state': await till.access.state(),

@@ -19,6 +19,12 @@ export function setRepair(repair: Repair): void {
   useComputers.setState({ repair })
 }
 
+/** @returns a function that gives the name of a till's computer, or the till's id if the computer is unknown */
+export function useComputerName(): (terminalId: string) => string {
+  const computers = useComputers(({ topology }) => topology?.computers)
+  return terminalId => computers?.find(({ till }) => till === terminalId)?.name ?? terminalId
+}
+
 export const followComputers = (): (() => void) =>
   followStates(
     signal => terminal.standstill.topology(undefined, { signal }),

@@ -27,12 +27,6 @@ export const finding = z.looseObject({
 })
 export type ClusterFinding = z.infer<typeof finding>
 
-/** 99th percentiles over five minutes. Absent if the node does not report them, or had no samples. */
-const times = {
-  fsyncMs: z.number().optional(),
-  commitMs: z.number().optional(),
-}
-
 const clusterNode = z.looseObject({
   name: z.string(),
   /** Absent if this till has no address for the member. */
@@ -51,21 +45,19 @@ const clusterNode = z.looseObject({
   role: z.enum(['leader', 'follower', 'learner']).optional(),
   version: z.string().optional(),
   term: z.number().optional(),
+  /** The node's raft index. */
+  index: z.number().optional(),
   /** How many changes the node has yet to apply. */
   behind: z.number().optional(),
   roundTripMs: z.number().optional(),
-  ...times,
-  peerMs: z.number().optional(),
+  /** 99th percentiles over five minutes. Absent if the node had no samples. */
+  fsyncMs: z.number().optional(),
+  commitMs: z.number().optional(),
   dbSizeBytes: z.number().optional(),
   dbInUseBytes: z.number().optional(),
   quotaBytes: z.number().optional(),
   /** The alarms, by their etcd names: `NOSPACE`, `CORRUPT`. */
   alarms: z.array(z.string()).optional(),
-  /** Counted over the last fifteen minutes. */
-  leaderChanges: z.number().optional(),
-  proposalsFailed: z.number().optional(),
-  slowApplies: z.number().optional(),
-  proposalsPending: z.number().optional(),
   findings: z.array(finding),
 })
 export type ClusterNode = z.infer<typeof clusterNode>
@@ -251,6 +243,8 @@ const clusterHealth = z.looseObject({
     .looseObject({ by: z.enum(['proof', 'backup']), at: z.string(), count: z.number() })
     .optional(),
   nodes: z.array(clusterNode),
+  /** The standby computer's node. It is not among `nodes`, because the tills never send it their requests. */
+  standby: clusterNode.optional(),
   /** Newest first. */
   events: z.array(clusterEvent),
   /** The number of sales in progress across all tills. */
@@ -262,18 +256,36 @@ const clusterHealth = z.looseObject({
 })
 export type ClusterHealth = z.infer<typeof clusterHealth>
 
-/** One sample of a node, for its chart. */
-const nodePoint = z.looseObject({ at: z.iso.datetime(), roundTripMs: z.number().optional(), ...times })
-export type NodePoint = z.infer<typeof nodePoint>
+/** What this till observed during one ten-second slot. */
+const historyPoint = z.object({
+  /** Counted on a monotonic clock, so that setting the computer's clock does not reorder the history. */
+  slot: z.number().int(),
+  /** When the slot began. */
+  at: z.iso.datetime(),
+  /** The slowest test write, including any wait for an election. Absent if none was confirmed. */
+  writeMs: z.number().optional(),
+  /** The number of new orders at all tills. */
+  sales: z.number().int(),
+  /** The node that became the leader. */
+  newLeader: z.string().optional(),
+  /** Sales were stopped for all or part of the slot. */
+  isOutage: z.boolean(),
+  /** Each node's latencies, by name. */
+  nodes: z.record(
+    z.string(),
+    z.object({ roundTripMs: z.number().optional(), fsyncMs: z.number().optional() }),
+  ),
+})
+export type HistoryPoint = z.infer<typeof historyPoint>
 
 /** The etcd cluster that this till uses. */
 export const clusterContract = {
-  /** Streams the cluster's health. It is updated every second while a page is subscribed. */
   health: reads('admin').output(eventIterator(clusterHealth)),
-  /** The last hour of history for each node, with a point every ten seconds. */
-  history: reads('admin').output(
-    z.looseObject({ nodes: z.array(z.looseObject({ name: z.string(), points: z.array(nodePoint) })) }),
-  ),
+  /**
+   * Streams the last hour: every point at first, and then the points that have changed. While a page is subscribed, the
+   * nodes are polled every second instead of every five.
+   */
+  history: reads('admin').output(eventIterator(z.looseObject({ points: z.array(historyPoint) }))),
   /** Starts a task; `health` reports its progress. */
   begin: writes('admin')
     .input(clusterTask)

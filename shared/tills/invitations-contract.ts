@@ -10,8 +10,6 @@ const sellingTill = z.looseObject({
   /** The till's name, if somebody gave it one. */
   name: z.string().optional(),
   computer: z.string(),
-  /** For a headless till: the till that hosts it. */
-  hostedBy: z.string().optional(),
   running: z.boolean(),
   /** The application's version. Only set while the till is running. */
   version: z.string().optional(),

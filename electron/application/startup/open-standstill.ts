@@ -39,6 +39,7 @@ export function openStandstill(
       inviter: options.hosts?.find(host => !/^[\d.]+$/.test(host)),
       own: up?.terminalId,
       first: nodesAt?.terminalId,
+      clusterId: services()?.replica.epoch,
       addressNear,
     }
   }

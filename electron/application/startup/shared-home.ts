@@ -17,6 +17,8 @@ type SharedHomeOptions = AppOptions & {
 
 /** The first computer's node normally restarts well within this time. */
 const sellsWithinMs = 30_000
+/** The till needs a few test writes to notice that the node is back. */
+const noticesWithinMs = 5_000
 
 export async function untilSelling(nodeAgent: NodeAgent, signal: AbortSignal): Promise<void> {
   for await (const { house: topology } of statesOf(nodeAgent, signal)) if (topology.canSell) return
@@ -66,6 +68,7 @@ export async function shareVenue(
   if (!nodes) throw new Error('Only the computer that runs the nodes can share them.')
   const endTurn = await takeTurn(terminal, { terminalId, username, task: 'resize', since: instantOf(clock) })
   const isSilent = (name: string) => nodes.nodes.some(node => node.name === name && node.pid === undefined)
+  options.cluster.plannedPauseUntil = Number.POSITIVE_INFINITY
   try {
     await resizeCluster(nodes, connection.care, 1, () => {}, { isSilent })
     // Without one more write, the remaining node would restart unaware that it is the only member.
@@ -73,6 +76,7 @@ export async function shareVenue(
     const till = { till: terminalId, name: replica.state.terminals.get(terminalId)?.name }
     return await moveIn(await foundVenue(options.dataDir, connection.namespace, till), options, running)
   } finally {
+    options.cluster.plannedPauseUntil = clock.monotonic() + noticesWithinMs
     await endTurn().catch(() => {})
   }
 }

@@ -51,6 +51,7 @@ export function apply(state: ReplicaState, change: KeyValueChange, touched: Touc
     return
   }
   if (kind === keyspace.order) noteOrder(state, change.kv)
+  if (kind === keyspace.order && change.kv.createRevision === change.kv.modRevision) touched.newOrders += 1
   if (kind === keyspace.audit) noteBasketEnd(state, change.kv.value)
   if (kind ? !projection && kind.isWhole(change.kv.value) : isOfLaterKind(change.kv.value)) return
   const decoded = kind?.decode(change.kv.value) ?? {

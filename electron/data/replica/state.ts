@@ -162,6 +162,8 @@ export interface Touched {
   baskets: Set<string>
   /** Keys of orders. */
   orders: Set<string>
+  /** How many of those orders were created. */
+  newOrders: number
   /** The users whose records changed, as usernames. */
   users: Set<string>
   /** The users whose notifications changed, as usernames. */
@@ -195,6 +197,7 @@ export function nothingTouched(): Touched {
     rebuilt: new Set(),
     baskets: new Set(),
     orders: new Set(),
+    newOrders: 0,
     users: new Set(),
     inboxes: new Set(),
     mail: new Set(),

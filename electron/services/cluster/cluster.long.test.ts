@@ -37,6 +37,27 @@ describe('cluster tasks', () => {
     )
 
     await trail.has(open, 'cluster-drill', { node: leader, outcome: 'done', pauseMs })
+
+    const successor = open.panel.state().nodes.find(({ role }) => role === 'leader')?.name
+    expect(successor).not.toBe(leader)
+    expect(open.panel.history.since().flatMap(({ newLeader }) => newLeader ?? [])).toContain(successor)
+  })
+
+  it('records a lost quorum as an outage, which ends when the nodes are back', {
+    timeout: 60_000,
+  }, async () => {
+    await using cluster = await startCluster({ nodes: 3 })
+    using open = openPanel(cluster)
+    await untilKnown(open, 3)
+    const latest = () => open.panel.history.since().at(-1)
+    const isWorking = () => expect(latest()).toMatchObject({ isOutage: false, writeMs: expect.any(Number) })
+    await vi.waitFor(isWorking, 30_000)
+    expect(open.panel.state().nodes.map(({ index = 0 }) => index > 0)).toEqual([true, true, true])
+
+    for (const node of cluster.nodes.slice(1)) node.signal('SIGSTOP')
+    await eventually(() => expect(latest()?.isOutage).toBe(true))
+    for (const node of cluster.nodes.slice(1)) node.signal('SIGCONT')
+    await vi.waitFor(isWorking, 30_000)
   })
 
   it('allows only one admin in the venue to run a task at a time, and shows the others who it is', async () => {
@@ -201,7 +222,8 @@ describe('cluster tasks', () => {
     await using cluster = await startCluster({ nodes: 3 })
     using open = openPanel(cluster)
     const nodes = () => open.panel.state().nodes
-    await eventually(() => expect(nodes().map(({ leaderChanges }) => leaderChanges)).toEqual([0, 0, 0]))
+    const leaderChanges = () => open.health.nodes.map(({ pace }) => pace?.leaderChanges)
+    await eventually(() => expect(leaderChanges()).toEqual([0, 0, 0]))
     for (let moves = 0; moves < 4; moves++) {
       const node = nodes().find(({ role }) => role === 'follower')?.name ?? ''
       expect(await open.run({ task: 'move-leader', node })).toMatchObject({ phase: 'done' })
@@ -210,7 +232,7 @@ describe('cluster tasks', () => {
       )
     }
     await eventually(() => {
-      for (const { leaderChanges } of nodes()) expect(leaderChanges).toBeGreaterThanOrEqual(4)
+      for (const changes of leaderChanges()) expect(changes).toBeGreaterThanOrEqual(4)
     })
     expect(nodes().flatMap(({ findings }) => findings)).toEqual([])
   })

@@ -1,26 +1,51 @@
-import type { ClusterNode, NodePoint } from '#shared/cluster/contract'
+import type { ClusterNode, HistoryPoint } from '#shared/cluster/contract'
+import { slotMs, withPoints } from '#shared/cluster/history'
+import type { Clock } from '../../platform/clock'
 
-const pointEveryMs = 10_000
-const pointsKept = 360
-
-/** The last hour of measurements for each current node, by name. */
+/** The last hour of write latency, sales, leader changes and outages. It is kept in memory only. */
 export class History {
-  #points = new Map<string, NodePoint[]>()
-  #nextAt = Number.NEGATIVE_INFINITY
+  #clock: Pick<Clock, 'now' | 'monotonic'>
+  #points: HistoryPoint[] = []
+  #leader: string | undefined
+  #isOutage = false
 
-  /** @param now milliseconds on a monotonic clock */
-  note(nodes: readonly ClusterNode[], at: string, now: number): void {
-    if (now < this.#nextAt) return
-    this.#nextAt = now + pointEveryMs
-    this.#points = new Map(
-      nodes.map(({ name, roundTripMs, fsyncMs, commitMs }) => {
-        const before = this.#points.get(name) ?? []
-        return [name, [...before.slice(1 - pointsKept), { at, roundTripMs, fsyncMs, commitMs }]]
-      }),
-    )
+  constructor(clock: Pick<Clock, 'now' | 'monotonic'>) {
+    this.#clock = clock
   }
 
-  get nodes(): { name: string; points: NodePoint[] }[] {
-    return [...this.#points].map(([name, points]) => ({ name, points }))
+  /** The points from `slot` onwards, oldest first. */
+  since(slot = Number.NEGATIVE_INFINITY): HistoryPoint[] {
+    return structuredClone(this.#points.filter(point => point.slot >= slot))
+  }
+
+  noteWrite(ms: number): void {
+    const point = this.#current()
+    point.writeMs = Math.max(point.writeMs ?? 0, ms)
+  }
+
+  noteSales(count: number): void {
+    this.#current().sales += count
+  }
+
+  noteNodes(nodes: readonly ClusterNode[], isOutage: boolean): void {
+    const point = this.#current()
+    this.#isOutage = isOutage
+    point.isOutage ||= isOutage
+    for (const { name, roundTripMs, fsyncMs } of nodes) point.nodes[name] = { roundTripMs, fsyncMs }
+    const leader = nodes.find(({ role }) => role === 'leader')
+    // Compare endpoints, because a node's name can change.
+    if (leader && this.#leader && leader.endpoint !== this.#leader) point.newLeader = leader.name
+    this.#leader = leader?.endpoint ?? this.#leader
+  }
+
+  #current(): HistoryPoint {
+    const now = this.#clock.monotonic()
+    const slot = Math.floor(now / slotMs)
+    const last = this.#points.at(-1)
+    if (last?.slot === slot) return last
+    const at = new Date(this.#clock.now() - (now % slotMs)).toISOString()
+    const point = { slot, at, sales: 0, isOutage: this.#isOutage, nodes: {} }
+    this.#points = withPoints(this.#points, [point])
+    return point
   }
 }

@@ -52,13 +52,16 @@ export const clusterCapability = capability({
         const { at, by, terminalId } = restored
         const computer = home.nodeAgent?.state().house.computers.find(({ till }) => till === terminalId)
         const is = restored.isTakeOver ? 'took-over' : 'restored'
-        return { is, at, node: computer?.name ?? terminalId, by: replica.state.staff.get(by)?.name ?? by }
+        // A failover from the command line is recorded under the computer's name instead of a user's.
+        const user = replica.state.staff.get(by)?.name ?? (restored.isTakeOver ? undefined : by)
+        return { is, at, node: computer?.name ?? terminalId, by: user }
       },
       backups: backups.state,
       dataErrors: () => dataErrorsIn(integrityCheck.state().result, backups.state()),
       onMakingRoom: status.makingRoom,
       status: () => status.current,
     })
+    running.atEnd(replica.onChange(({ anew, newOrders }) => cluster.history.noteSales(anew ? 0 : newOrders)))
     return { cluster: running.add(cluster), integrityCheck }
   },
   backgroundJobs({ cluster: { clearLeftovers }, computer, connection, replica, clock, log }) {
@@ -74,10 +77,16 @@ export const clusterCapability = capability({
     return {
       cluster: {
         ...cluster,
-        async *health(_, signal) {
+        health: (_, signal) => statesOf(cluster, signal),
+        async *history(_, signal) {
           const stopLooking = cluster.lookClosely()
+          let lastSlot: number | undefined
           try {
-            yield* statesOf(cluster, signal)
+            for await (const _ of statesOf(cluster, signal)) {
+              const points = cluster.history.since(lastSlot)
+              lastSlot = points.at(-1)?.slot
+              yield { points }
+            }
           } finally {
             stopLooking()
           }

@@ -1,7 +1,7 @@
 import type { BackupTask } from '#shared/backups/contract'
+import { stoppedPhases } from '#shared/base/stopped-phases'
 import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/contract'
 import { isMakingRoom, pausingIn } from '#shared/cluster/space-left'
-import type { Service } from '#shared/contract/service'
 import type { MonitoredNode } from '../../cluster/etcd/health'
 import { mayFail } from '../../cluster/etcd/health/may-fail'
 import { type ObservableState, toldState } from '../../data/replica'
@@ -12,10 +12,12 @@ import { Diary, type DiaryOptions, type Happened } from './diary'
 import { Changes, type ClusterSnapshot } from './events'
 import { History } from './history'
 import { type SpaceOptions, watchSpace } from './space'
+import { watchStandby } from './standby'
 import { type ClusterTasks, createTasks, type TaskOptions } from './tasks'
 
 /** The admin's view of the cluster: the health of its nodes, and the effect on sales. */
-export interface ClusterPanel extends ObservableState<ClusterHealth>, Service<'cluster', 'history'> {
+export interface ClusterPanel extends ObservableState<ClusterHealth> {
+  history: Pick<History, 'since' | 'noteSales'>
   /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
   begin: ClusterTasks['begin']
   callOff: ClusterTasks['callOff']
@@ -70,7 +72,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { health, confirmations, clock, log } = options
   const changes = new Changes()
   const computerChanges = new ComputerChanges()
-  const history = new History()
+  const history = new History(clock)
+  const standby = watchStandby(options)
   const spaceOf = watchSpace({
     ...options,
     dataDir: options.home.nodes && options.dataDir,
@@ -80,9 +83,11 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   let task: TaskState | undefined
   let restoredAt: string | undefined
   let errorsAt: string | undefined
+  let lastBeat = confirmations.last
 
   const eventsUpTo = (picture: ClusterSnapshot): Happened[] => {
     const now = clock.monotonic()
+    if (now < (options.home.plannedPauseUntil ?? now)) return []
     const ofNodes = changes.since(
       { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
       now,
@@ -118,23 +123,29 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   const look = (): ClusterHealth => {
     const nodes = health.nodes.map(node => nodeOf(node, health.nodes))
-    // There is nothing to compare with until the nodes have been polled once.
+    const standbys = standby.nodes().map(node => nodeOf(node, health.nodes))
     const at = instantOf(clock)
+    const { phase, since = at } = options.status?.() ?? {}
+    // There is nothing to compare with until the nodes have been polled once.
     if (nodes.length > 0) {
       const isRecovering = options.recovering?.state()
       noteEvents({ quorum: health.quorum, nodes, closedTill: options.closedTill(), isRecovering })
-      history.note(nodes, at, clock.monotonic())
+      const isOutage = health.quorum === 'lost' || (phase !== undefined && stoppedPhases.includes(phase))
+      history.noteNodes([...nodes, ...standbys], isOutage)
     }
     const { limitBytes, ...space } = spaceOf(nodes, pausingIn(task))
     if (limitBytes) diary.noteLimit(limitBytes)
     const { last, lately } = confirmations
-    const { phase, since = at } = options.status?.() ?? {}
+    // A busy till sends no test writes other than its heartbeats.
+    if (last && last !== lastBeat) history.noteWrite(last.ms)
+    lastBeat = last
     // A till reports the `selling` phase even before its first write, so wait for that write.
     if (phase === 'full' || (phase === 'selling' && last)) diary.noteFull(phase === 'full', since)
     const { lastVerified, nextAt, problem, stick } = options.backups()
     return {
       at,
       nodes,
+      standby: standbys[0],
       events: [...diary.events],
       mayFail: mayFail(nodes.filter(({ votes }) => votes)),
       ...space,
@@ -162,7 +173,11 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       set(look())
     },
   })
-  const stopListening = health.onChange(() => set(look()))
+  const stopListening = health.onChange(() => {
+    void standby.poll()
+    set(look())
+  })
+  health.onWrite(ms => history.noteWrite(ms))
   const closed = new AbortController()
   async function follow(recovering: ObservableState<boolean>) {
     for await (const _ of statesOf(recovering, closed.signal)) set(look())
@@ -171,13 +186,14 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
 
   return {
     ...told,
-    history: async () => ({ nodes: history.nodes }),
+    history,
     begin: tasks.begin,
     callOff: tasks.callOff,
     clearLeftovers: tasks.clearLeftovers,
     lookClosely: health.lookClosely,
     async close() {
       stopListening()
+      standby.close()
       closed.abort()
       await diary.close()
     },
@@ -196,9 +212,9 @@ function nodeOf(node: MonitoredNode, all: readonly MonitoredNode[]): ClusterNode
     ...(since > 0 && { since: new Date(since).toISOString() }),
   }
   if (!status?.answers) return { ...known, answers: false, problem: status?.problem }
-  const { version, raftTerm, appliedIndex, dbSizeBytes, dbInUseBytes, alarms, roundTripMs } = status
+  const { version, raftTerm, raftIndex, appliedIndex, dbSizeBytes, dbInUseBytes, alarms, roundTripMs } =
+    status
   const furthest = Math.max(...all.map(each => (each.status?.answers && each.status.raftIndex) || 0))
-  const { quotaBytes, fsyncMs, commitMs, peerMs, handOvers: _, ...counts } = pace ?? {}
   return {
     ...known,
     answers: true,
@@ -208,14 +224,13 @@ function nodeOf(node: MonitoredNode, all: readonly MonitoredNode[]): ClusterNode
     ...(appliedIndex !== undefined && { behind: Math.max(0, furthest - appliedIndex) }),
     version,
     term: raftTerm,
+    index: raftIndex,
     alarms,
     roundTripMs,
-    fsyncMs,
-    commitMs,
-    peerMs,
+    fsyncMs: pace?.fsyncMs,
+    commitMs: pace?.commitMs,
     dbSizeBytes,
     dbInUseBytes,
-    quotaBytes,
-    ...counts,
+    quotaBytes: pace?.quotaBytes,
   }
 }

@@ -9,7 +9,9 @@ import type { Home } from '../../terminal/home'
 export interface WorkOptions {
   connection: Connection
   health: HealthWatch
-  home: Pick<Home, 'runBy' | 'nodeAgent'> & { readonly nodes?: LocalCluster | undefined }
+  home: Pick<Home, 'runBy' | 'nodeAgent' | 'plannedPauseUntil'> & {
+    readonly nodes?: LocalCluster | undefined
+  }
   backups?(): { task?: Pick<BackupTask, 'step'> | undefined }
   /** Whether this till can sell, as shown on its screens. */
   status?(): Pick<TerminalStatus, 'phase' | 'since'>

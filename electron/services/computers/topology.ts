@@ -1,3 +1,4 @@
+import { isAwaited } from '#shared/backups/awaited'
 import type { RunBy } from '#shared/cluster/run-by'
 import { computerName } from '#shared/computers/name'
 import type { Topology, VenueComputer } from '#shared/computers/topology'
@@ -12,6 +13,8 @@ export interface ComputerContext {
   canSell: boolean
   /** No node is reachable. */
   isSilent: boolean
+  /** The id of the cluster that the tills were read from. */
+  clusterId?: string | undefined
   /** The network name of the computer that invited this one. */
   inviter?: string | undefined
   /** The ids of this till and of the till that runs the nodes. */
@@ -71,8 +74,12 @@ function tillsOf(
   const counters = [...terminals.values()].filter(
     ({ terminalId, hostedBy, comparedWith }) => !hostedBy && (comparedWith || presences.has(terminalId)),
   )
-  // If no node is reachable, the last known presences are stale.
-  const isOn = (till: string) => till === at.own || (!at.isSilent && presences.has(till))
+  // The presences are stale if no node is reachable. So are those from a backup, until their leases expire.
+  const isRestored = (till: string) =>
+    counters.some(
+      one => one.terminalId === till && at.clusterId !== undefined && isAwaited(one, at.clusterId),
+    )
+  const isOn = (till: string) => till === at.own || (!at.isSilent && presences.has(till) && !isRestored(till))
   const others = counters.map(({ terminalId }) => terminalId).filter(till => till !== first && isOn(till))
   return counters
     .sort((a, b) => a.terminalId.localeCompare(b.terminalId))

@@ -1,5 +1,6 @@
 import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { Backup, BackupsState } from '#shared/backups/contract'
+import { useComputerName } from '../../stores/computers'
 import { useTimeZone } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
@@ -21,6 +22,7 @@ interface BackupListProps extends Pick<BackupsState, 'backups' | 'ownerId' | 'ta
 export function BackupList({ backups, ownerId, task, onRestore }: BackupListProps) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
+  const nameOf = useComputerName()
   const taken = ({ takenAt }: Backup) => dayAndTime(takenAt, now, timeZone)
   return (
     <Card title={text.title} className="min-h-27 overflow-hidden">
@@ -34,7 +36,10 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
           {
             id: 'by',
             title: text.by,
-            cell: backup => text.till(backup.terminalId, isOfAnotherVenue(backup, ownerId)),
+            cell: backup =>
+              isOfAnotherVenue(backup, ownerId)
+                ? text.till(backup.terminalId, true)
+                : nameOf(backup.terminalId),
           },
           {
             id: 'size',

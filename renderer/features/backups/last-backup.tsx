@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import { isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState, BackupTask } from '#shared/backups/contract'
+import { useComputerName } from '../../stores/computers'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
@@ -25,6 +26,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
   const errors = now.backups.find(backup => !isOfAnotherVenue(backup, now.ownerId))?.found?.violations ?? 0
   const time = useNow(1_000)
   const timeZone = useTimeZone()
+  const nameOf = useComputerName()
   const when = (instant: string) => dayAndTime(instant, time, timeZone)
   const backUp = useAction(async () => void (await terminal.backups.backUp()))
   return (
@@ -39,7 +41,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
                     when(lastVerified.takenAt),
                     lastVerified.bytes,
                     lastVerified.keys,
-                    lastVerified.terminalId,
+                    nameOf(lastVerified.terminalId),
                   )
                 : text.neverMore}{' '}
               {nextAt ? text.next(when(nextAt)) : !isForbidden && text.notHere}
@@ -67,7 +69,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
         {errors > 0 && !task && (
           <Callout tone="danger" title={text.hasErrors(errors)}>
             {text.whichErrors}{' '}
-            <Link href="/cluster/proof" className="underline">
+            <Link href="/cluster/integrity" className="underline">
               {clusterText.pages.integrity}
             </Link>
           </Callout>
@@ -79,7 +81,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
               restored.isTakeOver
                 ? backupsText.restored.takenOver(
                     when(restored.at),
-                    restored.terminalId,
+                    nameOf(restored.terminalId),
                     dayAndTime(restored.takenAt, time, timeZone, clockTime),
                   )
                 : backupsText.restored.what(when(restored.at), when(restored.takenAt))
@@ -87,7 +89,7 @@ export function LastBackup({ now }: { now: BackupsState }) {
           >
             {restored.aside && (
               <span className="break-words">
-                {backupsText.restored.aside(restored.aside, restored.terminalId)}
+                {backupsText.restored.aside(restored.aside, nameOf(restored.terminalId))}
               </span>
             )}
           </Callout>

@@ -2,6 +2,7 @@ import { coded } from '#shared/languages/coded'
 import { withoutFoyer } from '../../gallery/absent-till'
 import type { GalleryState } from '../../gallery/state'
 import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
+import { topologyOf } from '../computers/example-topologies'
 
 export const states: Record<string, GalleryState> = {
   'starting/full': {
@@ -10,6 +11,30 @@ export const states: Record<string, GalleryState> = {
     shows: ({ messages }) => messages.start.startingNodes,
   },
   'health/full': { path: '/cluster/health', shows: ({ healthText }) => healthText.mayFail.question },
+  'health/empty': {
+    path: '/cluster/health',
+    change: ({ answers }) => answers['cluster.health'].nodes.splice(1),
+    answers: { 'cluster.history': { points: [] } },
+    shows: ({ healthText }) => healthText.drill.alone,
+  },
+  'health/own-etcd': {
+    path: '/cluster/health',
+    change({ answers: { 'cluster.health': health } }) {
+      const known = { votes: true, findings: [] }
+      health.runBy = 'others'
+      health.nodes = [
+        ...health.nodes.map((node, at) => ({
+          ...node,
+          index: 12_480_311,
+          endpoint: `https://192.0.2.${at + 11}:2379`,
+        })),
+        { ...known, name: 'node-4', answers: true, endpoint: 'https://192.0.2.14:2379', roundTripMs: 4 },
+        { ...known, name: 'node-5', answers: false, computer: 'etcd-5.example' },
+      ]
+    },
+    answers: { 'standstill.topology': topologyOf('others', [], { isShared: false }) },
+    shows: ({ healthText }) => healthText.notAsked,
+  },
   'health/no-quorum': {
     path: '/cluster/health',
     change: loseQuorum,
@@ -19,6 +44,11 @@ export const states: Record<string, GalleryState> = {
     path: '/cluster/health',
     change: withoutFoyer,
     shows: ({ paperNumbersText }) => paperNumbersText.due.says,
+  },
+  'health/wrong-clock': {
+    path: '/cluster/health',
+    ...withStatus({ clockDeviations: [{ terminalId: 'T02', aheadMs: 86_400_000, isSure: true }] }),
+    shows: ({ appText }) => appText.chip.issues(1),
   },
   'health/stays-full': {
     path: '/cluster/health',

@@ -1,4 +1,5 @@
 import type { Feature } from '../../declared/feature'
+import { followHealth } from '../../stores/cluster'
 import { followUnreadable } from '../../stores/unreadable'
 import { loadedLater } from '../../ui/loaded-later'
 import { UnreadableMark } from './keyspace/unreadable-mark'
@@ -55,5 +56,8 @@ export const feature: Feature = {
       Component: loadedLater('Alerts', () => import('./alerts/alerts')),
     },
   ],
-  feeds: [{ needs: 'admin', follow: followUnreadable }],
+  feeds: [
+    { needs: 'admin', follow: followUnreadable },
+    { needs: 'admin', notInTraining: true, follow: followHealth },
+  ],
 }

@@ -35,7 +35,7 @@ export function ComputersCard({ topology }: { topology: Topology }) {
   )
   return (
     <>
-      {canSell && (asksForVotes || isAsked) && <VotesQuestion onAnswered={() => setIsAsked(false)} />}
+      {canSell && isAsked && <VotesQuestion onAnswered={() => setIsAsked(false)} />}
       <Card className="overflow-hidden">
         <div className="px-4 py-2.5">
           <h2 className="sr-only">{text.title}</h2>

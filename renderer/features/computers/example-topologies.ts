@@ -20,6 +20,7 @@ export function topologyOf(
       id: name,
       name,
       till: `T0${at + 1}`,
+      address: `192.0.2.${at + 11}`,
       isThis: false,
       role: 'voter',
       keepsData: true,

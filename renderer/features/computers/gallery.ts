@@ -1,7 +1,7 @@
 import type { Stop, Topology } from '#shared/computers/topology'
 import { type Recording, recordedAt } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
-import { notUp, signedOut, withStatus } from '../../gallery/troubles'
+import { notUp, signedOut, unreachable, withStatus } from '../../gallery/troubles'
 import { copy, follower, leader, onlyTill, topologyOf } from './example-topologies'
 
 const main = ['Weighroom']
@@ -38,6 +38,9 @@ function spreadNodes({ answers }: Recording, topology: Topology): void {
     for (const [at, { name, isOn }] of holders.entries())
       Object.assign(nodes[at] ?? {}, { name, computer: name, answers: isOn })
   }
+  health.nodes = health.nodes.map(node => (node.answers ? node : unreachable(node, recordedAt)))
+  const standby = holders[1]?.role === 'copy' && health.nodes.pop()
+  if (standby) health.standby = standby.answers ? { ...standby, role: 'learner' } : standby
 }
 
 type GalleryLocation = Omit<GalleryState, 'shows'>

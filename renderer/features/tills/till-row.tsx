@@ -49,7 +49,6 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
   const about = [
     name && computer,
     isOwn && text.own,
-    till.hostedBy && text.hosted(till.hostedBy),
     running && text.version(till.version),
     invited && text.invited(dayAndTime(invited.since, Date.now(), timeZone)),
     invited && (invited.isRenewing ? text.renewing : text.until(dayAndYear(invited.until, timeZone))),
@@ -110,14 +109,13 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
 }
 
 /** The running status comes from the cluster, so it is stale during an outage. */
-function Presence({ till: { terminalId, hostedBy, running, isOwn } }: { till: SellingTill }) {
+function Presence({ till: { terminalId, running, isOwn } }: { till: SellingTill }) {
   const topology = useComputers(state => state.topology)
-  if (topology?.shutOut?.some(({ till }) => till && till === (hostedBy ?? terminalId)))
-    return <Tag>{text.shutOut}</Tag>
+  if (topology?.shutOut?.some(({ till }) => till && till === terminalId)) return <Tag>{text.shutOut}</Tag>
   if (!running) return <Tag>{terminalId ? text.stopped : text.waiting}</Tag>
   if (isOwn || !topology?.stop) return <Tag tone="ok">{text.running}</Tag>
   const isSilent = topology.computers.some(
-    ({ till, role, isOn }) => till === (hostedBy ?? terminalId) && role !== 'till' && !isOn,
+    ({ till, role, isOn }) => till === terminalId && role !== 'till' && !isOn,
   )
   return isSilent ? <Tag tone="danger">{text.silent}</Tag> : <Tag>{text.unknown}</Tag>
 }

@@ -67,6 +67,7 @@ export const appText: Catalogue['appText'] = {
   chip: {
     computers: (answering, all) => `${answering} von ${all} Computern`,
     disconnected: 'Nicht verbunden',
+    issues: howMany => (howMany === 1 ? '1 Problem' : `${howMany} Probleme`),
     tell: 'Admin rufen',
     label: 'Ob dieses Haus verkaufen kann',
   },

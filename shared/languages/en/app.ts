@@ -66,6 +66,7 @@ export const appText = {
   chip: {
     computers: (answering: number, all: number) => `${answering} of ${all} computers`,
     disconnected: 'Not connected',
+    issues: (howMany: number) => (isOne(howMany) ? '1 issue' : `${count(howMany)} issues`),
     tell: 'Tell an admin',
     label: 'Sales status',
   },

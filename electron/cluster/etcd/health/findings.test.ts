@@ -27,9 +27,7 @@ const pace = (more: Partial<NodePerformance> = {}): NodePerformance => ({
   peerMs: 1,
   leaderChanges: 0,
   handOvers: 0,
-  proposalsPending: 0,
   proposalsFailed: 0,
-  slowApplies: 0,
   ...more,
 })
 const minutes = 60_000

@@ -14,6 +14,8 @@ export interface HealthWatch {
   readonly mayMaintain: boolean
   /** @returns a function that removes the listener */
   onChange(listener: () => void): () => void
+  /** Reports how long each test write took, including any wait for an election. */
+  onWrite(listener: (ms: number) => void): void
   /** Polls the nodes every second until the returned function is called. Used while a health page is open. */
   lookClosely(): () => void
   /** Measures the nodes immediately. Call this after they have changed. */
@@ -30,6 +32,7 @@ const moreEveryMs = { seldom: 30_000, closely: 10_000 }
 export function watchHealth({ connection, ...naming }: Naming & { connection: Connection }): HealthWatch {
   const book = new NodeBook(connection, naming)
   const listeners = new Set<() => void>()
+  const writeListeners: ((ms: number) => void)[] = []
   let quorum: Quorum = 'there'
   let nodes: readonly MonitoredNode[] = []
   let closeLooks = 0
@@ -67,11 +70,17 @@ export function watchHealth({ connection, ...naming }: Naming & { connection: Co
     asking = false
     lookIn(looksEveryMs[pace()])
   }
-  const pulse = watchQuorum(connection, next => {
-    quorum = next
-    tell()
-    lookIn(0)
-  })
+  const pulse = watchQuorum(
+    connection,
+    next => {
+      quorum = next
+      tell()
+      lookIn(0)
+    },
+    ms => {
+      for (const listener of writeListeners) listener(ms)
+    },
+  )
   lookIn(0)
 
   return {
@@ -88,6 +97,7 @@ export function watchHealth({ connection, ...naming }: Naming & { connection: Co
       listeners.add(listener)
       return () => void listeners.delete(listener)
     },
+    onWrite: listener => void writeListeners.push(listener),
     lookClosely() {
       closeLooks += 1
       lookIn(0)

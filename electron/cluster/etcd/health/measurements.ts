@@ -13,9 +13,7 @@ export interface Measurements {
   leaderChanges: number
   /** How often the member has transferred leadership on request. */
   handOvers: number
-  proposalsPending: number
   proposalsFailed: number
-  slowApplies: number
   /** How long the disk took to sync a write, and to commit a batch of writes to the database. */
   fsync: Histogram
   commit: Histogram
@@ -39,9 +37,7 @@ const figures = {
   dbInUseBytes: 'etcd_mvcc_db_total_size_in_use_in_bytes',
   quotaBytes: 'etcd_server_quota_backend_bytes',
   leaderChanges: 'etcd_server_leader_changes_seen_total',
-  proposalsPending: 'etcd_server_proposals_pending',
   proposalsFailed: 'etcd_server_proposals_failed_total',
-  slowApplies: 'etcd_server_slow_apply_total',
 }
 
 const handOver = /grpc_code="OK",grpc_method="MoveLeader"/
@@ -89,9 +85,7 @@ export function readMeasurements(text: string): Measurements {
     quotaBytes: figure('quotaBytes'),
     leaderChanges: figure('leaderChanges'),
     handOvers,
-    proposalsPending: figure('proposalsPending'),
     proposalsFailed: figure('proposalsFailed'),
-    slowApplies: figure('slowApplies'),
     fsync: histogram('fsync'),
     commit: histogram('commit'),
     peerRoundTrip: histogram('peerRoundTrip'),

@@ -9,9 +9,7 @@ export interface NodePerformance {
   peerMs: number | undefined
   leaderChanges: number
   handOvers: number
-  proposalsPending: number
   proposalsFailed: number
-  slowApplies: number
 }
 
 /** The time windows used by etcd's own alerts (etcd `contrib/mixin/mixin.libsonnet`). */
@@ -44,9 +42,7 @@ export class PaceKeeper {
       peerMs: slowest(of => of.peerRoundTrip),
       leaderChanges: measured.leaderChanges - first.leaderChanges,
       handOvers: measured.handOvers - first.handOvers,
-      proposalsPending: measured.proposalsPending,
       proposalsFailed: measured.proposalsFailed - first.proposalsFailed,
-      slowApplies: measured.slowApplies - first.slowApplies,
     }
   }
 }

@@ -12,16 +12,19 @@ const deadlineMs = 900
  * Sends a no-op write whenever no other write has been confirmed for a second. The write needs a quorum with working
  * disks.
  * @param onChange called when the state changes; the initial state is `there`
+ * @param onWrite called with the duration of each confirmed write, including any wait for an election
  */
 export function watchQuorum(
   connection: Pick<Connection, 'confirm' | 'confirmedAt'>,
   onChange: (quorum: Quorum) => void,
+  onWrite: (ms: number) => void,
 ): { close(): void } {
   const closing = new AbortController()
   const { signal } = closing
 
   const watch = async () => {
     let quorum: Quorum = 'there'
+    let firstAsked = 0
     while (!signal.aborted) {
       const asked = performance.now()
       const nextAfter = connection.confirmedAt + askEveryMs
@@ -30,10 +33,12 @@ export function watchQuorum(
         continue
       }
       const before: Quorum = quorum
+      if (before !== 'electing') firstAsked = asked
       // After a missed response, query all members concurrently. Several may be down, and one response is enough.
       const answered = await isAnswered(connection, before !== 'there')
       quorum = answered ? 'there' : before === 'there' ? 'electing' : 'lost'
       if (signal.aborted) return
+      if (answered) onWrite(performance.now() - firstAsked)
       if (quorum !== before) onChange(quorum)
       const nextAt = asked + (answered ? askEveryMs : deadlineMs)
       await pause(Math.max(0, nextAt - performance.now()), undefined, { signal, ref: false })

@@ -3,7 +3,7 @@ import type { Topology } from '#shared/computers/topology'
 import { keptIn, lastTillFolder, readAccess } from '../../../cluster/data-folder'
 import { ClusterFailure, type Connection } from '../../../cluster/etcd/model'
 import { type NodeAgent, refused } from '../../../cluster/node-agent'
-import { keyspace } from '../../../data/keyspace'
+import { keyspace, prefixEnd } from '../../../data/keyspace'
 import { type ReplicaTills, topologyOf } from '../../../services/computers/topology'
 import { withCluster } from '../cluster-access'
 import { type CliCommand, CommandFailure, type Invocation } from '../command'
@@ -102,20 +102,24 @@ async function look(nodeAgent: NodeAgent | undefined, invocation: Invocation): P
     runBy: saved ? (saved.hosts ? 'inviting-till' : 'others') : 'this-till',
     canSell: tills !== undefined,
     isSilent: tills === undefined,
+    clusterId: tills?.clusterId,
     inviter: saved?.hosts?.[0],
     own: await keptIn(join(dataDir, await lastTillFolder(dataDir, saved?.folder))).terminalId.read(),
   })
   return { ...topology, canSell: topology.canSell && !tills?.alarm, alarm: tills?.alarm }
 }
 
-async function readTills(connection: Connection): Promise<ReplicaTills & Pick<TopologyWithAlarm, 'alarm'>> {
+async function readTills(
+  connection: Connection,
+): Promise<ReplicaTills & Pick<TopologyWithAlarm, 'alarm'> & { clusterId: string }> {
   const tills: ReplicaTills = { terminals: new Map(), presences: new Map() }
-  for await (const { kvs } of connection.pages(keyspace.terminal.prefix()))
-    for (const till of kvs.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
+  const prefix = keyspace.terminal.prefix()
+  const { kvs: records, clusterId } = await connection.range(prefix, prefixEnd(prefix))
+  for (const till of records.map(kv => keyspace.terminal.read(kv))) tills.terminals.set(till.terminalId, till)
   for await (const { kvs } of connection.pages(keyspace.presence.prefix()))
     for (const sign of kvs.map(kv => keyspace.presence.read(kv))) tills.presences.set(sign.terminalId, sign)
   const [raised] = await connection.care.alarms()
-  return { ...tills, alarm: raised?.alarm }
+  return { ...tills, clusterId, alarm: raised?.alarm }
 }
 
 function linesOf({ computers, canSell, mayFail, stop, alarm }: TopologyWithAlarm): string[] {

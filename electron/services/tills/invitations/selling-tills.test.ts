@@ -13,7 +13,10 @@ const till = (id: string): InvitedTill => ({
   since: '2026-11-20T12:00:00Z',
 })
 
-const shown = (terminals: { terminalId: string; folderId?: string }[], invited: string[]) =>
+const shown = (
+  terminals: { terminalId: string; folderId?: string; hostedBy?: string }[],
+  invited: string[],
+) =>
   sellingTills(
     {
       terminals: new Map(terminals.map(each => [each.terminalId, { ...terminal, ...each }])),
@@ -21,6 +24,12 @@ const shown = (terminals: { terminalId: string; folderId?: string }[], invited: 
     },
     { terminalId: 'T01', invited: invited.map(till), isOwn: () => true },
   ).map(each => [each.terminalId, each.invited?.id])
+
+it('does not list an unattended terminal beside its host', () => {
+  expect(shown([{ terminalId: 'T01' }, { terminalId: 'T02', hostedBy: 'T01' }], [])).toEqual([
+    ['T01', undefined],
+  ])
+})
 
 it('distinguishes tills on computers with the same name', () => {
   const own = { terminalId: 'T01' }

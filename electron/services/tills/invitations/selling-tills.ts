@@ -2,7 +2,7 @@ import type { SellingTill } from '#shared/tills/invitations-contract'
 import type { InvitedTill } from '../../../cluster/etcd/gateway/invited-record'
 import type { ReplicaState } from '../../../data/replica'
 
-/** Every till in the cluster, plus invited tills that have not started yet. */
+/** Every till in the cluster, plus invited tills that have not started yet. An unattended terminal is part of its host. */
 export function sellingTills(
   { terminals, presences }: Pick<ReplicaState, 'terminals' | 'presences'>,
   about: { invited: readonly InvitedTill[]; terminalId: string; isOwn(address: string): boolean },
@@ -18,22 +18,23 @@ export function sellingTills(
     },
   })
   const shown = new Set<InvitedTill>()
-  const enrolled = [...terminals.values()].map(terminal => {
-    const { terminalId, name, folder, hostedBy = terminalId } = terminal
-    const isOwn = terminalId === about.terminalId
-    const invited = isOwn ? undefined : about.invited.find(({ id }) => id === terminal.folderId)
-    if (invited) shown.add(invited)
-    return {
-      terminalId,
-      computer: computerOf(folder),
-      running: presences.has(hostedBy),
-      version: presences.get(hostedBy)?.version,
-      isOwn,
-      hostedBy: terminal.hostedBy,
-      ...(name !== terminalId && { name }),
-      ...(invited && invitation(invited)),
-    }
-  })
+  const enrolled = [...terminals.values()]
+    .filter(({ hostedBy }) => !hostedBy)
+    .map(terminal => {
+      const { terminalId, name, folder } = terminal
+      const isOwn = terminalId === about.terminalId
+      const invited = isOwn ? undefined : about.invited.find(({ id }) => id === terminal.folderId)
+      if (invited) shown.add(invited)
+      return {
+        terminalId,
+        computer: computerOf(folder),
+        running: presences.has(terminalId),
+        version: presences.get(terminalId)?.version,
+        isOwn,
+        ...(name !== terminalId && { name }),
+        ...(invited && invitation(invited)),
+      }
+    })
   const waiting = about.invited
     .filter(till => !shown.has(till))
     .map(till => ({ computer: computerOf(till.folder), running: false, isOwn: false, ...invitation(till) }))

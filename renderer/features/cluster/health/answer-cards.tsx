@@ -7,6 +7,7 @@ import {
   type LucideIcon,
   Server,
 } from 'lucide-react'
+import { stoppedPhases } from '#shared/base/stopped-phases'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import { useComputers } from '../../../stores/computers'
 import { useTerminal, useTimeZone } from '../../../stores/terminal'
@@ -52,11 +53,12 @@ export function AnswerCards({ health }: { health: ClusterHealth }) {
     backup: lastBackup(health, now, timeZone),
   }
   const { sells, mayFail, backup } = inComputers(ofNodes, topology, timeZone)
+  const isStopped = sells.tone === 'danger' || (phase !== undefined && stoppedPhases.includes(phase))
   return (
     <section aria-label={healthText.answers} className="grid shrink-0 grid-cols-5 gap-2.5">
       <AnswerCard answer={sells} Icon={sells.tone === 'danger' ? CircleX : CircleCheck} isFirst />
       <AnswerCard answer={mayFail} Icon={Server} />
-      <AnswerCard answer={howLongConfirmed(health)} Icon={Clock3} />
+      <AnswerCard answer={howLongConfirmed(health, isStopped)} Icon={Clock3} />
       <AnswerCard answer={howLongSpace(health, phase)} Icon={HardDrive} />
       <AnswerCard answer={backup} Icon={ArchiveRestore} />
     </section>
@@ -73,7 +75,7 @@ function AnswerCard({ answer, Icon, isFirst }: { answer: HealthAnswer; Icon: Luc
       )}
     >
       <h2 className="flex items-center gap-1.5 text-ink-soft text-meta">
-        <Icon size={14} aria-hidden className={inks[tone]} />
+        <Icon size={14} aria-hidden className={classes('shrink-0', inks[tone])} />
         {question}
       </h2>
       <p className={classes('text-figure', (isFirst || tone === 'warn' || tone === 'danger') && inks[tone])}>

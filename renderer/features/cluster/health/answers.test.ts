@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
-import { agoText, canSell, howLongSpace, whatMayFail } from './answers'
-import { toDo } from './to-do'
+import { follower, leader, topologyOf } from '../../computers/example-topologies'
+import { agoText, canSell, howLongConfirmed, howLongSpace, whatMayFail } from './answers'
+import { type Circumstances, toDo as findings } from './to-do'
 
 const node = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
   name,
@@ -136,8 +138,44 @@ it.each([
   expect(agoText(new Date(now - minutes * 60_000).toISOString(), now)).toMatch(age)
 })
 
+it('does not report a sale as fast while sales are stopped', () => {
+  const fast = health({ confirmation: { medianMs: 46, slowMs: 80, count: 9 } })
+  expect(howLongConfirmed(fast, false).tone).toBe('ok')
+  expect(howLongConfirmed(fast, true)).toMatchObject({ value: 'Stopped', tone: 'danger' })
+})
+
 describe('the to-do list', () => {
   const nothing = { sales: [], tills: [], conflicts: [], locks: [] }
+  const toDo = (health: ClusterHealth, phase: TerminalStatus['phase'], missing: Circumstances['missing']) =>
+    findings({ health, status: { phase }, missing })
+
+  it('counts recovery conflicts, wrong clocks and missing computers, with or without the health', () => {
+    const circumstances: Circumstances = {
+      status: { phase: 'selling', clockDeviations: [{ terminalId: 'T02', aheadMs: 9e7, isSure: true }] },
+      missing: { ...nothing, conflicts: [{} as never] },
+      topology: topologyOf('three', [leader, follower, { isOn: false }]),
+    }
+    for (const known of [health({ runBy: 'computers' }), undefined])
+      expect(findings({ ...circumstances, health: known }).map(({ is }) => is)).toEqual([
+        'computers',
+        'conflicts',
+        'clock of T02',
+      ])
+  })
+
+  it('asks for a backup if the last one is old and no other is scheduled', () => {
+    const lastBackup = { takenAt: '2031-04-29T18:00:00Z', bytes: 1, keys: 1 }
+    expect(toDo(health({ lastBackup }), 'selling', nothing)).toMatchObject([{ is: 'no-backup' }])
+    expect(toDo(health({ lastBackup, nextBackupAt: '2031-05-01T19:01:00Z' }), 'selling', nothing)).toEqual([])
+  })
+
+  it('ignores the node that a drill has stopped, but not a second one', () => {
+    const task = { task: { task: 'drill', node: 'c' }, since: '', phase: 'running' } as const
+    expect(toDo(health({ task, nodes: [node('a'), node('b'), silent('c')] }), 'selling', nothing)).toEqual([])
+    expect(
+      toDo(health({ task, nodes: [node('a'), silent('b'), silent('c')] }), 'no-quorum', nothing),
+    ).toMatchObject([{ says: 'b is unreachable' }])
+  })
 
   it('has a single item for a store that is both full and low on space', () => {
     const nodes = [node('a', { findings: [{ is: 'full' }, { is: 'little-space', value: 1, limit: 0.95 }] })]

@@ -22,7 +22,7 @@ const dayMs = 24 * hourMs
 /** A forecast beyond this many days is too uncertain to give as a figure. */
 const forYearsDays = 3 * 365
 /** Backups are hourly while a till runs its own cluster, and at least daily otherwise. */
-const oldBackupMs = 26 * hourMs
+export const oldBackupMs = 26 * hourMs
 /** A till writes every few seconds, so a write older than this is stale. */
 const oldWriteMs = 10_000
 /** A cashier notices confirmations slower than this. */
@@ -95,8 +95,9 @@ export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnsw
 export const computersOf = ({ nodes }: ClusterHealth): number =>
   new Set(nodes.map(({ computer, name }) => computer ?? name)).size
 
-export function howLongConfirmed({ confirmation }: ClusterHealth): HealthAnswer {
-  const { question, unknown, unknownWhy, evidence } = healthText.confirmation
+export function howLongConfirmed({ confirmation }: ClusterHealth, isStopped: boolean): HealthAnswer {
+  const { question, unknown, unknownWhy, stopped, stoppedWhy, evidence } = healthText.confirmation
+  if (isStopped) return { question, value: stopped, evidence: stoppedWhy, tone: 'danger' }
   if (!confirmation) return { question, value: unknown, evidence: unknownWhy, tone: 'neutral' }
   const { medianMs, slowMs } = confirmation
   return {

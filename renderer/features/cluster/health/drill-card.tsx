@@ -30,10 +30,10 @@ export function DrillCard({ health }: { health: ClusterHealth }) {
   if ((savesNothing || (!isSpared && !isAlone)) && drill?.phase !== 'running') return null
   const offer = isAlone ? text.alone : text.says(leader?.name ?? '')
   return (
-    <Card>
+    <Card className="shrink-0">
       <FailureCallout state={state} />
-      <div className="flex items-center gap-3 px-4 py-2">
-        <div className="min-w-0 grow">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-2 px-4 py-2.5">
+        <div className="w-full">
           <h2 className="text-label">{text.title}</h2>
           <p aria-live="polite" className="text-ink-soft">
             {(drill && !isAlone && taskSentence(drill)) || offer}

@@ -1,21 +1,24 @@
 import { useEffect, useState } from 'react'
 import type { ClusterHealth } from '#shared/cluster/contract'
-import { isMakingRoom, pausingIn } from '#shared/cluster/space-left'
-import { followCluster, useCluster } from '../../../stores/cluster'
+import { slotMs } from '#shared/cluster/history'
+import { isMakingRoom } from '#shared/cluster/space-left'
+import { followClosely, useCluster } from '../../../stores/cluster'
 import { useComputers } from '../../../stores/computers'
 import { useTerminal } from '../../../stores/terminal'
-import { Chip } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
 import { healthText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { ComputersCard } from '../../computers/computers-card'
+import { VotesQuestion } from '../../computers/votes-question'
 import { TaskCallout } from '../maintenance/task-callout'
 import { ReadyButton } from '../readiness/ready-button'
 import { AnswerCards } from './answer-cards'
 import { agoText, computersOf } from './answers'
 import { DrillCard } from './drill-card'
 import { EventsCard } from './events-card'
-import { NodeCard } from './node-card'
+import { HistoryCard, type Minutes } from './history-card'
+import { NodeTable } from './node-table'
+import { periodsOf } from './periods'
 import { ToDoCard } from './to-do-card'
 
 const shownForMs = 30 * 60_000
@@ -30,7 +33,7 @@ function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
 /** Shows whether the venue can sell tonight, and the state of its nodes. */
 export function HealthPage() {
   const health = useCluster(state => state.health)
-  useEffect(followCluster, [])
+  useEffect(followClosely, [])
   return (
     <Page
       title={text.title}
@@ -54,43 +57,32 @@ export function HealthPage() {
 function Health({ health }: { health: ClusterHealth }) {
   const history = useCluster(state => state.history)
   const topology = useComputers(state => state.topology)
-  const computers = topology && topology.way !== 'others' && <ComputersCard topology={topology} />
-  const [isAdvanced, setIsAdvanced] = useState(false)
-  // The diagram of the computers shows the same information in plain language.
-  const nodes = topology?.isShared && !isAdvanced ? [] : health.nodes
+  const [chosenMinutes, setChosenMinutes] = useState<Minutes>()
+  // A till that has only just started would fill a sliver of the hour.
+  const minutes = chosenMinutes ?? (history.length * slotMs > 10 * 60_000 ? 60 : 10)
+  const periods = periodsOf(history, minutes)
   return (
-    <>
-      <AnswerCards health={health} />
-      <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(75)] gap-2.5">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
-        <section aria-label={text.nodes} tabIndex={0} className="min-h-0 overflow-auto">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    <section aria-label={text.title} tabIndex={0} className="min-h-0 overflow-auto">
+      <div className="grid grid-cols-1 gap-2.5">
+        <AnswerCards health={health} />
+        <RoomMade task={health.task} />
+        <ToDoCard health={health} />
+        {topology?.asksForVotes && topology.canSell && <VotesQuestion />}
+        <NodeTable health={health} periods={periods} />
+        <div className="grid grid-cols-[minmax(0,1fr)_--spacing(75)] gap-2.5">
           <div className="grid grid-cols-1 gap-2.5">
-            {topology?.isShared && computers}
-            <RoomMade task={health.task} />
-            <DrillCard health={health} />
-            <ToDoCard health={health} />
-            {!topology?.isShared && computers}
-            <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(56),1fr))] items-start gap-2.5">
-              {nodes.map(node => (
-                <NodeCard
-                  key={node.endpoint ?? node.name}
-                  {...{ node, isAdvanced, points: history.get(node.name) ?? [] }}
-                  isPausing={node.name === pausingIn(health.task)}
-                />
-              ))}
-            </div>
-            <Chip
-              pressed={isAdvanced}
-              className="justify-self-start"
-              onClick={() => setIsAdvanced(!isAdvanced)}
-            >
-              {text.advanced}
-            </Chip>
+            <HistoryCard periods={periods} minutes={minutes} onMinutes={setChosenMinutes} />
+            {topology && topology.way !== 'others' && <ComputersCard topology={topology} />}
           </div>
-        </section>
-        <EventsCard events={health.events} />
+          {/* The events scroll within the height of the left column. */}
+          <div className="flex flex-col gap-2.5 contain-size *:last:grow">
+            <DrillCard health={health} />
+            <EventsCard events={health.events} />
+          </div>
+        </div>
       </div>
-    </>
+    </section>
   )
 }
 

@@ -1,42 +1,21 @@
 import { Link } from 'wouter'
 import type { ClusterHealth, TaskState } from '#shared/cluster/contract'
 import { beginClusterTask } from '../../../stores/cluster'
-import { useDrawers } from '../../../stores/drawers'
-import { useMissing } from '../../../stores/missing'
-import { useOutbox } from '../../../stores/shown-states'
-import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { outboxPath } from '../../../ui/paths'
-import {
-  clusterText,
-  mailText,
-  maintenanceText,
-  paperNumbersText,
-  healthText as text,
-} from '../../../ui/text/later'
+import { clusterText, mailText, maintenanceText, healthText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence } from '../maintenance/task-sentence'
-import { clocksToDo, type ToDo, toDo } from './to-do'
+import type { ToDo } from './to-do'
+import { useToDo } from './use-to-do'
 
 /** The problems that need an admin now, each with its remedy. Hidden while all is well. */
 export function ToDoCard({ health }: { health: ClusterHealth }) {
-  const status = useTerminal(state => state.status)
   const { state, busy, run } = useAction(beginClusterTask)
-  const missing = useMissing()
-  const asksPaper = useDrawers(venue => venue?.asksPaperOf !== undefined)
-  const mailStop = useOutbox()?.stop
-  const items = [...toDo(health, status?.phase, missing), ...clocksToDo(status?.clockDeviations ?? [])]
-  if (asksPaper) items.push({ is: 'numbers', ...paperNumbersText.due, isUrgent: false })
-  if (mailStop)
-    items.push({
-      is: 'mail',
-      says: mailText.outbox.stopped,
-      next: mailText.causes[mailStop.cause],
-      isUrgent: false,
-    })
+  const items = useToDo()
   if (items.length === 0) return null
   const isRunning = busy || health.task?.phase === 'running'
   return (

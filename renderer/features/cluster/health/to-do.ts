@@ -5,15 +5,28 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import type { ClusterFinding, ClusterHealth, ClusterTask } from '#shared/cluster/contract'
 import { quorumOf } from '#shared/cluster/quorum'
 import { isMakingRoom, littleLeft, spaceLeft } from '#shared/cluster/space-left'
-import { computersText, findingSentence, findingText, healthText, leftOpenText } from '../../../ui/text/later'
+import { lacksThirdVoter, type Topology } from '#shared/computers/topology'
+import type { MailList } from '#shared/mail/contract'
+import {
+  computersText,
+  findingSentence,
+  findingText,
+  healthText,
+  leftOpenText,
+  mailText,
+  paperNumbersText,
+} from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
+import { holdersOf } from '../../computers/holders'
 import { canBeDone } from '../maintenance/tasks'
+import { oldBackupMs } from './answers'
 import { foundAt, remedies } from './findings'
 
 /** An issue that needs an admin's attention. */
 export interface ToDo {
   is:
     | ClusterFinding['is']
+    | 'computers'
     | 'disk'
     | 'space-ends'
     | 'not-saving'
@@ -44,23 +57,56 @@ const urgent: readonly ClusterFinding['is'][] = ['full', 'silent', 'certificate'
 /** The till refuses to reclaim space while a node is unreachable, unless the store is full. */
 const isOneSilent = (nodes: ClusterHealth['nodes']) => nodes.some(({ answers }) => answers === false)
 
-/** The current to-do items, most urgent first. Empty when everything is healthy. */
-export function toDo(
-  health: ClusterHealth,
-  phase: TerminalStatus['phase'] | undefined,
-  missing: MissingSales,
-): ToDo[] {
+/** Everything that can need an admin's attention. */
+export interface Circumstances {
+  /** Only admins can read the health. For other users, the status has a shorter account of the nodes. */
+  health?: ClusterHealth | undefined
+  status?:
+    | (Pick<TerminalStatus, 'phase'> & Partial<Pick<TerminalStatus, 'nodes' | 'clockDeviations'>>)
+    | undefined
+  topology?: Topology | undefined
+  missing: MissingSales
+  asksPaper?: boolean
+  mailStop?: MailList['stop']
+}
+
+/** The one list of findings behind the Health page and the top bar, most urgent first. Empty when all is well. */
+export function toDo({ health, status, topology, missing, asksPaper, mailStop }: Circumstances): ToDo[] {
+  const { phase, nodes = [], clockDeviations = [] } = status ?? {}
   // Reclaiming space pauses each node in turn, and the page already shows its progress.
-  const isInHand = isMakingRoom(health.task)
-  return [
-    ...atDisk(health, phase),
-    ...(isInHand ? [] : [...atNodes(health, phase), ...atSaving(health, phase)]),
+  const isInHand = isMakingRoom(health?.task)
+  const ofNodes = health ? [...atNodes(health, phase), ...atSaving(health, phase)] : inStatus(nodes)
+  const items = [
+    ...(health ? atDisk(health, phase) : []),
+    ...(isInHand ? [] : [...atComputers(topology), ...ofNodes]),
     ...atSales(missing),
-    ...atData(health),
-    ...(isInHand || phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)),
-    ...atBackups(health),
-    ...atStick(health),
   ]
+  if (health) {
+    const ofSpace = isInHand || phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)
+    items.push(...atData(health), ...ofSpace, ...atBackups(health), ...atStick(health))
+  }
+  items.push(...atClocks(clockDeviations))
+  if (asksPaper) items.push({ is: 'numbers', ...paperNumbersText.due, isUrgent: false })
+  if (mailStop)
+    items.push({
+      is: 'mail',
+      says: mailText.outbox.stopped,
+      next: mailText.causes[mailStop.cause],
+      isUrgent: false,
+    })
+  return items
+}
+
+const inStatus = (nodes: TerminalStatus['nodes']): ToDo[] =>
+  foundAt(nodes.map(node => (node.answers ? node : { ...node, findings: [{ is: 'silent' }] }))).map(
+    ({ is, says }) => ({ is, says, next: findingText[is].next, isUrgent: urgent.includes(is) }),
+  )
+
+function atComputers(topology: Topology | undefined): ToDo[] {
+  const { down, downNext, twoVoters } = healthText.computers
+  const names = holdersOf(topology).flatMap(({ name, answers }) => (answers ? [] : name))
+  if (names.length > 0) return [{ is: 'computers', says: down(names), next: downNext, isUrgent: true }]
+  return lacksThirdVoter(topology?.computers) ? [{ is: 'computers', ...twoVoters, isUrgent: true }] : []
 }
 
 function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
@@ -71,8 +117,11 @@ function atDisk({ diskFreeBytes }: ClusterHealth, phase: TerminalStatus['phase']
 }
 
 function atNodes(health: ClusterHealth, phase: TerminalStatus['phase'] | undefined): ToDo[] {
-  // The computers card gives a better explanation of why a node is unreachable.
-  const found = foundAt(health.nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
+  const { task, phase: progress } = health.task ?? {}
+  const drilled = task?.task === 'drill' && progress === 'running' && task.node
+  const nodes = health.nodes.filter(({ name }) => name !== drilled)
+  // The node agents know better than this till which of the venue's computers are down.
+  const found = foundAt(nodes).filter(({ is }) => is !== 'silent' || health.runBy !== 'computers')
   // A write can fail for lack of space before the nodes report that the cluster is full.
   if (phase === 'full' && found[0]?.is !== 'full')
     found.unshift({ is: 'full', names: [], says: findingSentence({ is: 'full' }, []) })
@@ -161,12 +210,13 @@ function atData({ dataErrors }: ClusterHealth): ToDo[] {
   ]
 }
 
-function atBackups({ lastBackup, nextBackupAt, backupsFail, mayMaintain }: ClusterHealth): ToDo[] {
+function atBackups({ at, lastBackup, nextBackupAt, backupsFail, mayMaintain }: ClusterHealth): ToDo[] {
   if (backupsFail)
     return [{ is: 'no-backup', ...healthText.backup.failing, isUrgent: false, page: 'backups' }]
-  if (lastBackup || nextBackupAt) return []
-  const { noneWhy: says, next } = healthText.backup
-  const item = { is: 'no-backup', says, isUrgent: false } as const
+  if (nextBackupAt || (lastBackup && Date.parse(at) - Date.parse(lastBackup.takenAt) <= oldBackupMs))
+    return []
+  const { noneWhy, old, next } = healthText.backup
+  const item = { is: 'no-backup', says: lastBackup ? old : noneWhy, isUrgent: false } as const
   return [mayMaintain ? { ...item, next, page: 'backups' } : { ...item, next: healthText.onlyRoot }]
 }
 
@@ -198,7 +248,7 @@ function whatHelps(
 }
 
 /** Clocks that are or may be wrong. They have to be corrected manually. */
-export const clocksToDo = (deviations: TerminalStatus['clockDeviations']): ToDo[] =>
+const atClocks = (deviations: TerminalStatus['clockDeviations']): ToDo[] =>
   deviations.map(({ terminalId, aheadMs, isSure }) => {
     const { wrong, wrongNext, differ, differNext } = healthText.clocks
     const item = { is: `clock of ${terminalId}`, isUrgent: false } as const

@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'react'
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
 import { pausingIn } from '#shared/cluster/space-left'
-import { followCluster, useCluster } from '../../../stores/cluster'
+import { followClosely, useCluster } from '../../../stores/cluster'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
-import { Dot, Tag } from '../../../ui/chip'
+import { Chip, Dot, Tag } from '../../../ui/chip'
 import { Page } from '../../../ui/page'
 import { computersText, healthText, maintenanceText as text } from '../../../ui/text/later'
 import { EventsCard } from '../health/events-card'
 import { TaskCallout } from './task-callout'
 import { TaskRow } from './task-row'
-import { canBeDone, groups, type TaskName } from './tasks'
+import { type groups, type TaskName, tasksIn } from './tasks'
 
 /** The maintenance tasks. Each one explains its effect on selling before it starts, then shows its progress. */
 export function MaintenancePage() {
   const health = useCluster(state => state.health)
-  useEffect(followCluster, [])
+  useEffect(followClosely, [])
   return (
     <Page title={text.title} intro={text.intro}>
       {health && <Maintenance health={health} />}
@@ -25,7 +25,30 @@ export function MaintenancePage() {
 
 function Maintenance({ health }: { health: ClusterHealth }) {
   const [chosen, setChosen] = useState<TaskName>()
+  const [isAdvanced, setIsAdvanced] = useState(false)
   const { runBy, mayMaintain, task, nodes, events, openBaskets } = health
+  const taskGroup = (group: keyof typeof groups) => {
+    const tasks = tasksIn(group, health)
+    return (
+      tasks.length > 0 && (
+        <Card title={text.groups[group]}>
+          <ul>
+            {tasks.map(name => (
+              <TaskRow
+                key={name}
+                name={name}
+                nodes={nodes}
+                openBaskets={openBaskets}
+                isFree={mayMaintain && task?.phase !== 'running'}
+                isOpen={chosen === name}
+                onOpen={isOpen => setChosen(isOpen ? name : undefined)}
+              />
+            ))}
+          </ul>
+        </Card>
+      )
+    )
+  }
   return (
     <div className="grid min-h-0 grow grid-cols-[minmax(0,1fr)_--spacing(75)] gap-2.5">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
@@ -44,28 +67,16 @@ function Maintenance({ health }: { health: ClusterHealth }) {
             </Card>
           )}
           {task && <TaskCallout task={task} />}
-          {(['practice', 'nodes', 'advanced'] as const).map(group => {
-            const tasks = groups[group].filter(name => canBeDone(name, runBy))
-            return (
-              tasks.length > 0 && (
-                <Card key={group} title={text.groups[group]}>
-                  <ul>
-                    {tasks.map(name => (
-                      <TaskRow
-                        key={name}
-                        name={name}
-                        nodes={nodes}
-                        openBaskets={openBaskets}
-                        isFree={mayMaintain && task?.phase !== 'running'}
-                        isOpen={chosen === name}
-                        onOpen={isOpen => setChosen(isOpen ? name : undefined)}
-                      />
-                    ))}
-                  </ul>
-                </Card>
-              )
-            )
-          })}
+          {taskGroup('practice')}
+          {taskGroup('nodes')}
+          <Chip
+            pressed={isAdvanced}
+            className="justify-self-start"
+            onClick={() => setIsAdvanced(!isAdvanced)}
+          >
+            {text.groups.advanced}
+          </Chip>
+          {isAdvanced && taskGroup('advanced')}
         </div>
       </section>
       <div className="grid min-h-0 grid-rows-[auto_minmax(0,1fr)] gap-2.5">

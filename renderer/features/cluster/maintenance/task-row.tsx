@@ -29,7 +29,9 @@ export function TaskRow({ name, nodes, openBaskets, isFree, isOpen, onOpen }: Ta
       <div className="flex items-start gap-4">
         <div className="min-w-0 grow">
           <h3 className="text-label">{words.name}</h3>
-          <p className="text-ink-soft">{words.says}</p>
+          <p className="text-ink-soft">
+            {nodes.length === 1 && 'saysAlone' in words ? words.saysAlone : words.says}
+          </p>
         </div>
         {!isOpen && (
           <Button disabled={!isFree} aria-description={words.name} onClick={() => onOpen(true)}>

@@ -1,4 +1,4 @@
-import type { ClusterNode, ClusterTask } from '#shared/cluster/contract'
+import type { ClusterHealth, ClusterNode, ClusterTask } from '#shared/cluster/contract'
 import type { RunBy } from '#shared/cluster/run-by'
 
 export type TaskName = ClusterTask['task']
@@ -22,6 +22,16 @@ const needs: Partial<Record<TaskName, RunBy>> = {
 }
 
 export const canBeDone = (task: TaskName, runBy: RunBy): boolean => (needs[task] ?? runBy) === runBy
+
+/** These tasks rely on other nodes to keep selling, or to copy the data from. */
+const needOtherNodes: readonly TaskName[] = ['drill', 'replace', 'stop', 'remove-member', 'move-leader']
+
+/** The tasks of a group that are possible in this cluster. */
+export const tasksIn = (
+  group: keyof typeof groups,
+  { runBy, nodes }: Pick<ClusterHealth, 'runBy' | 'nodes'>,
+): TaskName[] =>
+  groups[group].filter(task => canBeDone(task, runBy) && (nodes.length > 1 || !needOtherNodes.includes(task)))
 
 /** During these tasks, the nodes stop responding one at a time. */
 export const restsNodes: readonly TaskName[] = ['make-room', 'defragment']

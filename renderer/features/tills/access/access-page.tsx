@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { AccessState } from '#shared/tills/access-contract'
 import type { NodeTest } from '#shared/tills/connection-test'
+import { useCluster } from '../../../stores/cluster'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
@@ -20,6 +21,8 @@ export function AccessPage() {
   const [draft, setDraft] = useState(emptyDraft)
   const [nodes, setNodes] = useState<NodeTest[]>()
   const [said, setSaid] = useState<string>()
+  // Entering an etcd user shows that the venue is about to use its own cluster.
+  const hasOwnEtcd = useCluster(({ health }) => health?.runBy === 'others') || draft.username !== ''
 
   const read = useAction(async () => setAccess(await terminal.access.state()))
   const test = useAction(async () => {
@@ -73,7 +76,7 @@ export function AccessPage() {
           </div>
           <div className="flex min-h-0 flex-col gap-2.5">
             <WayCard nodes={nodes} />
-            <RoleCard namespace={draft.namespace} username={draft.username} />
+            {hasOwnEtcd && <RoleCard namespace={draft.namespace} username={draft.username} />}
           </div>
         </div>
       )}

@@ -79,7 +79,8 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     },
     'make-room': {
       name: 'Platz schaffen',
-      says: 'Gibt den Speicher überholter Datenstände frei. Kein Verkauf wird gelöscht; ein großes Haus braucht einige Minuten. Ist dann noch mehr als die Hälfte belegt, verdoppeln die Knoten des Programms ihre Grenze; bei einem eigenen etcd erhöht sie dessen Betreiber. Bei vollem Speicher steigt zuerst die Grenze; oft genügt das. Jeder Knoten ist der Reihe nach eine Weile beschäftigt; bei nur einem Knoten stockt der Verkauf.',
+      says: 'Gibt Speicher frei, ohne einen Verkauf zu löschen. Sie können weiter verkaufen.',
+      saysAlone: 'Gibt Speicher frei, ohne einen Verkauf zu löschen. Der Verkauf pausiert so lange.',
       begin: 'Jetzt Platz schaffen',
       done: '„Platz schaffen“ ist fertig',
     },
@@ -92,6 +93,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     defragment: {
       name: 'Defragmentieren',
       says: 'Gibt Knoten für Knoten Speicher frei, am Leitknoten zuletzt. Am besten, wenn niemand verkauft.',
+      saysAlone: 'Gibt Speicher auf dem Knoten frei. Der Verkauf pausiert so lange.',
       begin: 'Defragmentieren',
       done: 'Alle Knoten sind defragmentiert',
     },
@@ -116,6 +118,7 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
     start: {
       name: 'Knoten starten',
       says: 'Er holt das Verpasste auf und zählt wieder mit.',
+      saysAlone: 'Startet den Knoten, falls er gestoppt ist, damit der Verkauf weitergeht.',
       begin: 'Starten',
       done: 'Der Knoten antwortet',
     },

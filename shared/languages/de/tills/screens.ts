@@ -5,7 +5,6 @@ export const tillsText: Catalogue['tillsText'] = {
   title: 'Kassen',
   intro: 'Alle Kassen, die über diesen Cluster verkaufen',
   list: 'Kassen dieses Clusters',
-  hosted: till => `Teil von ${till}: verkauft für Gäste, Programme oder die Demonstration`,
   own: 'diese Kasse',
   running: 'läuft',
   version: (version = '0.3.0 oder älter') => `Version ${version}`,

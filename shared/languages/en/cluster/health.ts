@@ -73,6 +73,8 @@ export const healthText = {
     unknown: 'No data yet',
     evidence: (slowMs: number) => `Median write latency over the last 15 min (p99: ${duration(slowMs)}).`,
     unknownWhy: 'This till has no recent latency measurements.',
+    stopped: 'Stopped',
+    stoppedWhy: 'No sales are being confirmed.',
   },
   space: {
     question: 'How long will space last?',
@@ -98,6 +100,7 @@ export const healthText = {
       next: 'See the Backups page for details.',
     },
     noneWhy: 'There is no verified backup',
+    old: 'The last verified backup is more than a day old',
     next: 'Take a backup now. You can keep selling.',
     soon: 'Not yet',
     soonWhy: (at: string) => `The next automatic backup is at ${at}.`,
@@ -159,6 +162,15 @@ export const healthText = {
       next: 'The disk is read-only or damaged. Restart the computer and have the disk checked.',
     },
   },
+  computers: {
+    down: (names: readonly string[]) =>
+      `${listOf(names)} ${isOne(names.length) ? 'is' : 'are'} not storing new sales`,
+    downNext: 'Check the power and the network connection. The diagram below shows each computer’s state.',
+    twoVoters: {
+      says: 'Only two voting nodes are left',
+      next: 'Keep both computers on, and invite a third.',
+    },
+  },
   notSaving: {
     says: 'The nodes are reachable but are not saving sales',
     next: 'Check their disks, as one may be failing or overloaded. Sales will resume automatically once writes succeed.',
@@ -181,7 +193,19 @@ export const healthText = {
   onlyRoot: 'This till does not have permission to do this. Ask your cluster administrator.',
 
   nodes: 'Nodes',
-  advanced: 'Advanced',
+  columns: {
+    node: 'Node',
+    role: 'Role',
+    health: 'Health',
+    index: 'Raft index',
+    lag: 'Lag',
+    database: 'Database',
+    roundTripMs: 'Round trip',
+    fsyncMs: 'Disk sync',
+    version: 'Version',
+  },
+  explained: (advisedMs: number) =>
+    `Lag is the number of changes that a node has yet to apply. Disk sync (p99) should stay under ${duration(advisedMs)}.`,
   roles: { leader: 'leader', follower: 'follower', learner: 'learner' } satisfies Record<
     NonNullable<ClusterNode['role']>,
     string
@@ -191,38 +215,34 @@ export const healthText = {
     silent: 'unreachable',
     pausing: 'paused',
     look: 'warning',
+    copying: 'copying',
+    waiting: 'waiting',
+    stopped: 'stopped',
     full: 'full',
     corrupt: 'corrupt',
     unknown: 'unknown',
   },
-  thisComputer: 'this computer',
-  plannedPause: 'This is a planned pause.',
-  silentSince: (at: string) => `Unreachable since ${at}.`,
-  notAsked: 'This node is a member of the cluster, but this till does not have its address.',
-  roundTrip: 'Round trip',
-  fsync: 'Disk sync',
-  database: 'Database size',
-  used: (used: number, quota: number | undefined) =>
-    quota === undefined ? bytes(used) : `${bytes(used)} of ${bytes(quota)}`,
-  advised: (limit: number) => `(target: under ${duration(limit)})`,
+  term: (term: number) => `term ${count(term)}`,
+  since: (at: string) => `since ${at}`,
+  notAsked: 'This till cannot measure nodes that are not listed under Cluster connection.',
+  notReported: 'Figures are unknown if a node does not report them to this till.',
+  ofQuota: (quota: number) => `of ${bytes(quota)}`,
   unknown: 'unknown',
   none: '–',
 
-  /** Etcd's own names for its metrics, for experts. */
-  raft: {
-    commit: 'Backend commit, p99',
-    peers: 'Peer round trip, p99',
-    size: 'Database file',
-    behind: 'Raft index lag',
-    leaderChanges: 'Leader changes, 15 min',
-    proposalsFailed: 'Failed proposals, 15 min',
-    proposalsPending: 'Pending proposals',
-    slowApplies: 'Slow applies, 15 min',
-    alarms: 'Alarms',
-    noAlarm: 'none',
-    term: 'Term',
-    memberId: 'Member',
-    endpoint: 'Address',
+  history: {
+    title: 'Latency and sales',
+    ranges: { 10: '10 min', 60: '1 hour' },
+    latency: 'Slowest write',
+    sales: 'Sales',
+    salesPer: { 10: 'Sales per 10 seconds, all tills', 60: 'Sales per minute, all tills' },
+    noWrite: 'none confirmed',
+    leaderChange: 'Leader change',
+    newLeader: (node: string) => `New leader: ${node}`,
+    outage: 'Outage',
+    time: 'Time',
+    events: 'Events',
+    now: 'now',
   },
 
   events: {
@@ -252,7 +272,8 @@ export const healthText = {
     'node-failed': ({ node = '' }) => `${node} is running but cannot use its data`,
     drill: ({ node = '' }) => `The node on ${node} was stopped for a drill`,
     'shut-out': ({ node = '' }) => `An admin revoked access for ${node}`,
-    'took-over': ({ node = '', by = '' }) => `${by} started a failover to ${node}`,
+    'took-over': ({ node = '', by }) =>
+      by ? `${by} started a failover to ${node}` : `A failover to ${node} was started`,
     'till-started': ({ lastedMs }) =>
       `This till started${lastedMs === undefined ? '' : ` after being off for ${duration(lastedMs)}`}`,
     'till-closed': () => 'This till was closed',

@@ -5,6 +5,8 @@ import { bytes, counted, duration } from '../format'
 export interface TaskWords {
   name: string
   says: string
+  /** Replaces `says` if the cluster has only one node. */
+  saysAlone?: string
   begin: string
   done: string
 }
@@ -20,7 +22,7 @@ export const maintenanceText = {
     'The nodes run on the till that invited this one. Use that till to resize the cluster or to replace, stop or start a node.',
   groups: { practice: 'Drills and storage', nodes: 'Manage nodes', advanced: 'Advanced' },
   selling: (baskets: number) => `${counted(baskets, 'sale is', 'sales are')} in progress`,
-  sellingWaits: 'Tills may pause for a few seconds for each node. If possible, wait for a quiet time.',
+  sellingWaits: 'Tills may pause for a few seconds. If possible, wait for a quiet time.',
   noneFits: 'No node is available for this task right now.',
   node: 'Node',
   size: 'Nodes',
@@ -88,7 +90,8 @@ export const maintenanceText = {
     },
     'make-room': {
       name: 'Reclaim space',
-      says: 'Frees the space used by old revisions without deleting any sales. Built-in nodes also double their quota if needed. Sales pause if you have only one node.',
+      says: 'Frees space without deleting any sales. You can keep selling.',
+      saysAlone: 'Frees space without deleting any sales. Sales pause until it has finished.',
       begin: 'Reclaim space now',
       done: 'Finished reclaiming space',
     },
@@ -101,6 +104,7 @@ export const maintenanceText = {
     defragment: {
       name: 'Defragment',
       says: 'Frees disk space on each node in turn, finishing with the leader. It is best to run this at a quiet time.',
+      saysAlone: 'Frees disk space on the node. Sales pause until it has finished.',
       begin: 'Defragment',
       done: 'All nodes have been defragmented',
     },
@@ -125,6 +129,7 @@ export const maintenanceText = {
     start: {
       name: 'Start a node',
       says: 'The node catches up on the changes it missed and counts towards the quorum again.',
+      saysAlone: 'Starts the node if it has stopped, so that sales can resume.',
       begin: 'Start node',
       done: 'The node is running',
     },

@@ -2,7 +2,6 @@ export const tillsText = {
   title: 'Tills and updates',
   intro: 'All tills connected to this cluster',
   list: 'Tills in this cluster',
-  hosted: (till: string) => `runs on ${till} for the kiosk, API or demo`,
   own: 'this till',
   running: 'running',
   version: (version = '0.3.0 or older') => `version ${version}`,

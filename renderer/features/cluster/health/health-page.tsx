@@ -71,12 +71,12 @@ function Health({ health }: { health: ClusterHealth }) {
         {topology?.asksForVotes && topology.canSell && <VotesQuestion />}
         <NodeTable health={health} periods={periods} />
         <div className="grid grid-cols-[minmax(0,1fr)_--spacing(75)] gap-2.5">
-          <div className="grid grid-cols-1 gap-2.5">
+          <div className="grid grid-cols-1 content-start gap-2.5">
             <HistoryCard periods={periods} minutes={minutes} onMinutes={setChosenMinutes} />
             {topology && topology.way !== 'others' && <ComputersCard topology={topology} />}
           </div>
           {/* The events scroll within the height of the left column. */}
-          <div className="flex flex-col gap-2.5 contain-size *:last:grow">
+          <div className="flex min-h-96 flex-col gap-2.5 contain-size *:last:grow">
             <DrillCard health={health} />
             <EventsCard events={health.events} />
           </div>

@@ -44,20 +44,20 @@ export function HistoryCard({ periods, minutes, onMinutes }: HistoryCardProps) {
           </Panel>
           <Panel name={text.salesPer[minutes]} top={count(topSales)}>
             {periods.map(({ id, sales }) => (
-              <span key={id} className="flex h-10 flex-1 items-end pr-px">
+              <span key={id} className="flex flex-1 items-end pr-px">
                 <span className="grow bg-ok-fill" style={{ height: `${(100 * sales) / topSales}%` }} />
               </span>
             ))}
           </Panel>
           <Marks periods={periods} />
         </div>
-        <p className="figures ml-12 flex justify-between pt-1">
+        <p className="figures relative mt-1 ml-12 grid h-4 grid-cols-5">
           {periods
             .filter((_, index) => index % 12 === 0)
             .map(({ id, startMs }) => (
               <span key={id}>{timeOfDay(startMs, timeZone)}</span>
             ))}
-          <span>{text.now}</span>
+          <span className="absolute right-0">{text.now}</span>
         </p>
         <p className="flex items-center justify-end gap-1 pt-1">
           <Crown size={12} className="text-warn" /> {text.leaderChange}
@@ -73,7 +73,7 @@ function Panel({ name, top, children }: { name: string; top: string; children: R
   return (
     <>
       <p className="pt-2 text-ink-soft text-meta">{name}</p>
-      <div className="relative flex border-line border-y border-b-line-strong">
+      <div className="relative flex min-h-10 border-line border-y border-b-line-strong">
         <span className="figures -top-2 absolute right-full whitespace-nowrap pr-1.5">{top}</span>
         <span className="figures -bottom-2 absolute right-full pr-1.5">0</span>
         {children}

@@ -40,6 +40,7 @@ export async function startRecordedTerminal(inventory: Inventory): Promise<Recor
     ...inventory.event,
     capacity: seats,
     left: seats,
+    access: 0,
     sold: 0,
     held: 0,
     blocked: 0,

@@ -34,7 +34,7 @@ export interface Glance {
   alerts: string[]
   /** Whether the total includes a discount, a fee or a tax on top of the tickets' prices. */
   hasExtras: boolean
-  /** The places left, as the open event's header shows them. */
+  /** The places left, including access seats, as the open event's header shows them. */
   left: number | undefined
   /** The sum of the available seats in the map's zones. Undefined if there is no map or if a zone shows no number. */
   leftOnMap: number | undefined
@@ -78,10 +78,13 @@ export async function glanceAt(page: Page): Promise<Glance> {
       field === focused && field.selectionStart === 0 && field.selectionEnd === field.value.length
     const head = textOf(document.querySelector('h1')?.closest('header'))
     const count = all('p[role=status]').map(line => /^([\d.]+) × F1/.exec(textOf(line))?.[1])
-    const left = /([\d,]+) left/.exec(head)?.[1]?.replace(',', '')
-    const zones = all('[aria-label="Price zones"] [aria-pressed]').map(zone =>
-      Number(/([\d,]+) left$/.exec(textOf(zone))?.[1]?.replace(',', '')),
-    )
+    // The cluster's count includes access seats, so add them.
+    const unclaimedIn = (text: string) => {
+      const [, left, access = 0] = /(\d+) left(?: \+ (\d+) access)?/.exec(text.replaceAll(',', '')) ?? []
+      return Number(left) + Number(access)
+    }
+    const left = unclaimedIn(head)
+    const zones = all('[aria-label="Price zones"] [aria-pressed]').map(zone => unclaimedIn(textOf(zone)))
     return {
       isSelling:
         basket !== null && all('section[aria-label="Exchange"], form[aria-label*=approval]').length === 0,
@@ -107,7 +110,7 @@ export async function glanceAt(page: Page): Promise<Glance> {
       lastSale: textOf(all('[role=status][aria-label="Last sale"]')[0]),
       alerts: [...all('[role=alert]'), ...all('form[aria-label*=approval]')].map(textOf).filter(Boolean),
       hasExtras: all('section[aria-label="Payment"] dl').length > 0,
-      left: left === undefined ? undefined : Number(left),
+      left: Number.isNaN(left) ? undefined : left,
       leftOnMap: zones.reduce((sum, count) => sum + count, 0) || undefined,
       text: textOf(document.body).replace(/\b\d+:\d\d\b/g, ''),
       isBusy: all('[aria-busy=true]').length > 0,

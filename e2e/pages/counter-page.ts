@@ -51,13 +51,13 @@ export class CounterPage {
     await this.page.getByRole('combobox', { name: 'Search events' }).fill(text)
   }
 
-  /** The number of places left, as shown in the open event's header. */
+  /** The number of available places, as shown in the open event's header. It excludes access seats. */
   async placesLeft(): Promise<number> {
     const text = await this.page
-      .getByText(/^[\d,]+ left$/)
+      .getByText(/^[\d,]+ left( \+ [\d,]+ access)?$/)
       .last()
       .textContent()
-    return Number(text?.replace(/\D/g, ''))
+    return Number(text?.replace(/,| left.*/g, ''))
   }
 
   /** Focuses a row, such as `Balcony, row T`. Its seats then become `option` elements, positioned where they are drawn. */

@@ -26,7 +26,7 @@ test(
       page
         .getByRole('region', { name: seated })
         .locator('header')
-        .getByText(/ left$/)
+        .getByText(/^\d+ left/)
         .textContent()
     const before = await left()
     await slowLine(page, 400)
@@ -71,7 +71,7 @@ test(
       for (let n = 0; n < 20; n++) await page.keyboard.down('Enter')
       await page.keyboard.up('Enter')
       await counter.orderNumber()
-      await expect.poll(left).toBe(`${parseInt(before ?? '', 10) - 1} left`)
+      await expect.poll(left).toBe(before?.replace(/\d+/, count => String(Number(count) - 1)))
     })
 
     await test.step('ten rapid key presses all register', async () => {

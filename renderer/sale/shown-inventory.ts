@@ -3,9 +3,10 @@ import { useInventory } from '../stores/inventory'
 import { timeZoneNow } from '../stores/terminal'
 import type { PlacesOptions } from './basket/messages'
 import type { PaymentsOptions } from './payment/payments'
+import { availabilityIn } from './rules/area-counts'
 import { areFewLeft } from './rules/availability'
 import { nearestSeats } from './rules/nearest-seats'
-import { offersOf, placesOf } from './rules/offers'
+import { offersOf } from './rules/offers'
 import { type PickedTickets, pickedCount } from './rules/picks'
 import { requestOf } from './rules/requests'
 
@@ -44,6 +45,6 @@ function placesFor({ eventId, ticketType }: PickedTickets): { capacity: number; 
   const state = useInventory.getState()
   const inventory = state.status === 'shown' && state.eventId === eventId ? state.inventory : undefined
   const type = inventory?.ticketTypes.find(candidate => candidate.type === ticketType)
-  const places = type && placesOf(type, inventory?.areas ?? [])
+  const places = inventory && type && availabilityIn(inventory, [type])
   return places ?? useEvents.getState().byId.get(eventId) ?? { capacity: 0, left: 0 }
 }

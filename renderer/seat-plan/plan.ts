@@ -223,6 +223,14 @@ export function marksOf(plan: SeatPlan, index: number): SeatMarks {
   return plan.marks[plan.mark[index] ?? 0] ?? noMarks
 }
 
+/** The properties that decide where a seat is counted. */
+export const countedSeat = (plan: SeatPlan, index: number) => ({
+  slot: plan.slot[index] ?? -1,
+  zone: plan.zones[plan.zone[index] ?? -1] ?? '',
+  kind: seatKinds[plan.kind[index] ?? 0] ?? 'seat',
+  insteadOf: marksOf(plan, index).insteadOf,
+})
+
 export function rowOf(plan: SeatPlan, index: number): SeatPlanRow {
   const row = plan.rows[plan.row[index] ?? -1]
   if (!row) throw new RangeError(`No seat ${index} on this plan`)

@@ -14,6 +14,7 @@ function summary(eventId: string, start: string, left = 10): EventSummary {
     capacity: 100,
     left,
     sold: 100 - left,
+    access: 0,
     held: 0,
     blocked: 0,
   }

@@ -6,15 +6,13 @@ import { refusing } from '../contract/refusals'
 import { standingArea } from '../halls/plan'
 import { fixture, stage, zone } from '../halls/venue'
 import { holdRules } from '../house-seats/rules-shape'
+import { availability } from '../selling/availability'
 import { blockWhy } from '../selling/block'
 import { slotState } from '../selling/occupancy'
 import { area, event, eventStatus, price, reasonForGuests, ticketType } from './event'
 import { makeEventsContract } from './make-events'
 
-/**
- * A row of the events list, with its availability. Counts are in slots: `left` = capacity − sold − reserved − held −
- * blocked. `left` also excludes seats removed for a wheelchair space, and places that no ticket type covers.
- */
+/** A row of the events list, with its availability. */
 export const eventSummary = z.looseObject({
   eventId: z.string(),
   productionId: z.string().optional(),
@@ -33,9 +31,7 @@ export const eventSummary = z.looseObject({
   /** The lowest full price, even if that price is sold out. */
   fromMinor: z.number().optional(),
   capacity: z.number(),
-  left: z.number(),
-  /** Only wheelchair spaces and companion seats are left, so the event is sold out for most customers. */
-  isOnlyAccessLeft: z.boolean().optional(),
+  ...availability.shape,
   sold: z.number(),
   /** Absent if nothing is reserved. */
   reserved: z.number().optional(),
@@ -56,6 +52,7 @@ const announcedEvent = z.object(
     salesUntil: true,
     status: true,
     left: true,
+    access: true,
     postponedFrom: true,
   }).shape,
 )

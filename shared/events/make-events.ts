@@ -4,6 +4,7 @@ import { amountMinor } from '../base/money'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { zone } from '../halls/venue'
+import { availability } from '../selling/availability'
 import { area, event, eventStatus, planVersionId, price, priceKind, ticketType } from './event'
 import { eventDetails } from './event-details'
 import { venueListsContract } from './lists-contract'
@@ -27,6 +28,7 @@ const managedEvent = z.looseObject({
   currency: z.string(),
   capacity: z.number(),
   sold: z.number(),
+  ...availability.shape,
 })
 export type ManagedEvent = z.infer<typeof managedEvent>
 

@@ -3,6 +3,7 @@ import { id } from '../base/ids'
 import { currency } from '../base/money'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { availability } from '../selling/availability'
 import { event, instant, ticketType } from './event'
 import { eventDetails } from './event-details'
 import { newEvent, newPrice, newTicketType } from './new-event'
@@ -33,7 +34,8 @@ const productionDate = event
   .extend({
     capacity: z.number(),
     sold: z.number(),
-    /** Available places that no ticket type covers. */
+    ...availability.shape,
+    /** Unclaimed places that no ticket type covers. */
     unpriced: z.number().optional(),
     /** The date is neither over nor cancelled, so changes to the production apply to it. */
     isOpen: z.boolean(),

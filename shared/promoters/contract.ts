@@ -8,6 +8,7 @@ import { eventStatus } from '../events/event'
 import { invoiceBuyer } from '../orders/invoice'
 import { invoiceTo } from '../orders/invoices'
 import { orderState } from '../orders/order-states'
+import { availability } from '../selling/availability'
 import { blockedAtOnce } from '../selling/block'
 import { newPassword } from '../users/session-contract'
 
@@ -32,7 +33,7 @@ const ownEvent = z.looseObject({
   status: eventStatus,
   currency: z.string(),
   capacity: z.number(),
-  left: z.number(),
+  ...availability.shape,
   total: sales,
   onDay: sales,
   dayBefore: sales,

@@ -52,8 +52,6 @@ const waitingList = z.looseObject({
   /** In queue order. */
   wishes: z.array(waitingListRow),
   doorsAt: instant,
-  /** How many of the available places are wheelchair spaces or companion seats. */
-  accessibleLeft: z.number().optional(),
   offerMinutes: z.number(),
   ticketTypes: z.array(z.looseObject({ type: z.string(), name: z.string(), isSeated: z.boolean() })),
   bypass: bypass.optional(),

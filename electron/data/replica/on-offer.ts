@@ -1,30 +1,38 @@
 import { type TicketType, whyNotOnSale } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
-import { canBeTaken, slotState } from '#shared/selling/occupancy'
-import { freeStanding, slotsByZone } from './not-offered'
+import { canBeTaken } from '#shared/selling/occupancy'
+import { availabilityIn, slotsByZone } from './availability'
 import { shownState } from './shown-slots'
 import type { EventInventory, ReplicaState } from './state'
 import { venueOf } from './views'
 
-const seatsIn = ({ areas }: EventInventory, zones: readonly string[]) =>
+const seatsIn = ({ areas }: EventInventory, { sells }: TicketType) =>
   [...areas.values()].flatMap(kept =>
-    zones.map(zone => ({ kept, slots: (kept.section && slotsByZone(kept.section).get(zone)) ?? [] })),
+    (sells.by === 'zones' ? sells.zones : []).flatMap(zone =>
+      Object.values<number[]>((kept.section && slotsByZone(kept.section).get(zone)) ?? {}).map(slots => ({
+        kept,
+        slots,
+      })),
+    ),
   )
 
-/** A ticket type's available places. A wheelchair place that replaces seats is counted only if no seat is available. */
-export function placesLeftOf(inventory: EventInventory, { sells }: TicketType): number {
-  if (sells.by === 'area') return freeStanding(inventory.areas.get(sells.areaId))
-  const states = seatsIn(inventory, sells.zones).flatMap(({ kept, slots }) =>
-    slots.map(slot => shownState(kept, slot)).filter(canBeTaken),
-  )
-  return states.filter(state => state === slotState.free).length || states.length
+/**
+ * The API's `left`, which includes access seats. For a ticket type that has nothing else, it also includes the wheelchair
+ * spaces that replace seats.
+ */
+export function publishedLeft(inventory: EventInventory | undefined, type?: TicketType): number {
+  const { left, access } = availabilityIn(inventory, { type })
+  if (left + access > 0 || !inventory || !type) return left + access
+  return seatsIn(inventory, type).flatMap(({ kept, slots }) =>
+    slots.filter(slot => canBeTaken(shownState(kept, slot))),
+  ).length
 }
 
-/** Stops at the first available place, so that listing the whole programme stays cheap. */
+/** Whether any place can be taken, even an access seat. Stops at the first, so that listing the programme stays cheap. */
 export const hasFreePlace = (inventory: EventInventory, type: TicketType): boolean =>
   type.sells.by === 'area'
-    ? placesLeftOf(inventory, type) > 0
-    : seatsIn(inventory, type.sells.zones).some(({ kept, slots }) =>
+    ? publishedLeft(inventory, type) > 0
+    : seatsIn(inventory, type).some(({ kept, slots }) =>
         slots.some(slot => canBeTaken(shownState(kept, slot))),
       )
 

@@ -1,41 +1,13 @@
 import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
 import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
-import { isSoldBy } from '#shared/events/sold-by'
-import { isForAnybody } from '#shared/halls/seat-kind'
-import type { Seat, Section, Venue } from '#shared/halls/venue'
-import { slotState } from '#shared/selling/occupancy'
-import { notOffered } from './not-offered'
+import type { Venue } from '#shared/halls/venue'
+import { availabilityIn } from './availability'
 import { holderOf } from './packed-claims'
 import { planOf, stagesOf } from './seating'
-import { lostToRivals, rivalSlots, shownState, shownText } from './shown-slots'
+import { rivalSlots, shownState, shownText } from './shown-slots'
 import type { EventInventory, ReplicaState, Touched } from './state'
 import { settingOf } from './venue-settings'
-
-const bySection = new WeakMap<Section, Seat[]>()
-
-function accessSeats(section: Section): Seat[] {
-  const seats =
-    bySection.get(section) ?? section.rows.flatMap(row => row.seats.filter(seat => !isForAnybody(seat.kind)))
-  bySection.set(section, seats)
-  return seats
-}
-
-/** Whether an event's remaining places, of which there are `left`, are all wheelchair places or companion seats. */
-function isOnlyAccessLeft({ areas, ticketTypes }: EventInventory, left: number): boolean {
-  let all = 0
-  for (const { section } of areas.values()) all += section ? accessSeats(section).length : 0
-  if (left === 0 || left > all) return false
-  const types = [...ticketTypes.values()]
-  const free = [...areas.values()].flatMap(kept =>
-    (kept.section ? accessSeats(kept.section) : []).filter(
-      ({ slot, zone }) =>
-        shownState(kept, slot) === slotState.free &&
-        types.some(({ value }) => kept.area && isSoldBy(value, { area: kept.area.value, zone })),
-    ),
-  )
-  return free.length >= left
-}
 
 /** The event, or undefined if it should not be listed at `nowMs` (draft, archived, long past or unreadable). */
 export function listedEvent(inventory: EventInventory | undefined, nowMs: number): Event | undefined {
@@ -56,9 +28,9 @@ export function eventRow(inventory: EventInventory | undefined): EventSummary | 
   if (!inventory || !event) return undefined
   // This runs for every sale, so the fields are listed explicitly. Spreads would take a hundred times as long.
   const { eventId, name, presenter, type, location, start, end, salesUntil, status, currency } = event
-  const { capacity, sold, reserved, held, blocked, unsellable } = occupancy(inventory)
+  const { capacity, sold, reserved, held, blocked } = occupancy(inventory)
   const fromMinor = lowestFullMinor(sortedTypes(inventory)) || undefined
-  const left = Math.max(0, capacity - sold - reserved - held - blocked - unsellable)
+  const { left, access } = availabilityIn(inventory)
   return {
     eventId,
     name,
@@ -76,7 +48,7 @@ export function eventRow(inventory: EventInventory | undefined): EventSummary | 
     fromMinor,
     capacity,
     left,
-    isOnlyAccessLeft: isOnlyAccessLeft(inventory, left) || undefined,
+    access,
     sold,
     reserved: reserved || undefined,
     held,
@@ -92,10 +64,8 @@ export const capacityOf = (inventory: EventInventory | undefined): number =>
   )
 
 function occupancy(inventory: EventInventory) {
-  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0, unsellable: 0 }
-  for (const kept of inventory.areas.values()) {
-    const { area, claims } = kept
-    total.unsellable += lostToRivals(kept) + notOffered(inventory, kept)
+  const total = { capacity: 0, sold: 0, reserved: 0, held: 0, blocked: 0 }
+  for (const { area, claims } of inventory.areas.values()) {
     total.capacity += area ? placeCount(area.value) : 0
     total.sold += claims.counts.sold
     total.reserved += claims.counts.reserved

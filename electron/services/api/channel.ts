@@ -1,6 +1,13 @@
 import type { Availability, ProgrammeUpdate } from '#shared/api/http/programme'
 import { canBeTaken } from '#shared/selling/occupancy'
-import { eventRow, type Replica, rivalSlots, shownState, shownText, type Touched } from '../../data/replica'
+import {
+  publishedLeft,
+  type Replica,
+  rivalSlots,
+  shownState,
+  shownText,
+  type Touched,
+} from '../../data/replica'
 
 /** The maximum number of missed changes that a client can catch up on without a full snapshot. */
 const remembered = 1_000
@@ -37,7 +44,7 @@ export function openChannel(replica: Replica, eventId: string): Channel {
   const bytes = new Map<number, Buffer>()
 
   const venue = () => replica.state.inventories.get(eventId)
-  const head = () => ({ position: `${replica.epoch}.${revision}`, left: eventRow(venue())?.left ?? 0 })
+  const head = () => ({ position: `${replica.epoch}.${revision}`, left: publishedLeft(venue()) })
   const isKnown = (from: number) => from >= knownSince && from <= replica.state.revision
 
   function availability(): Availability {

@@ -8,13 +8,12 @@ import { needsProof, pricesForPrograms } from '#shared/events/outsider-prices'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import {
   type EventInventory,
-  eventRow,
   hasFreePlace,
   listedEvent,
   placeIn,
-  placesLeftOf,
   priceFromMinor,
   publicLink,
+  publishedLeft,
   type ReplicaState,
   venueCharges,
   venueOf,
@@ -80,7 +79,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
       address: placeIn(replica.state, event).address,
       url: urlOf(event),
       isOnSale: typesOf(inventory).some(type => sells(event, type)),
-      left: eventRow(inventory)?.left ?? 0,
+      left: publishedLeft(inventory),
       fromMinor: priceMinor && withFeeMinor({ priceMinor }, feeOf(event)),
     }
   }
@@ -105,7 +104,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
     feeMinor: feeOf(event),
     ticketTypes: typesOf(inventory).map(type => ({
       ...offeredType({ inventory, event }, type),
-      left: placesLeftOf(inventory, type),
+      left: publishedLeft(inventory, type),
     })),
   })
 

@@ -4,7 +4,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { acceptedEndMs, doorsMs } from '#shared/waiting/times'
 import { keyspace } from '../../data/keyspace'
-import { audienceRulesOf, eventRow, keptOf } from '../../data/replica'
+import { audienceRulesOf, availabilityIn, keptOf } from '../../data/replica'
 import { readOrders } from '../orders'
 import { waitingListAt } from '../selling'
 import { onceSwitchedOn } from '../settings'
@@ -48,7 +48,7 @@ export function createWaitingList(parts: KioskDependencies, visit: Visit) {
     if (!inventory?.event || doorsMs(inventory.event.value) <= clock.now())
       throw new Refusal('WAITING_REFUSED', { reason: 'no-ticket' })
     // Otherwise the waiting list would reserve available places, bypassing the kiosk's limits.
-    if ((eventRow(inventory)?.left ?? 0) >= count) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
+    if (availabilityIn(inventory).left >= count) throw new Refusal('WAITING_REFUSED', { reason: 'changed' })
   }
 
   return {

@@ -1,7 +1,7 @@
 import { productionOf, usualName } from '#shared/events/production-of'
 import type { PriceList, Production } from '#shared/events/productions'
 import { isSameName } from '#shared/events/venue-lists'
-import { eventRow, notOffered, type ReplicaState } from '../../data/replica'
+import { availabilityIn, eventRow, type ReplicaState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { dateCounts } from './joining'
 import { isOpen, type KnownEvent, knownEvents } from './known-events'
@@ -21,11 +21,10 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
     dates: own.map(({ event }) => {
       const { eventId, start, end, doors, salesFrom, salesUntil, location, status, currency } = event
       const inventory = state.inventories.get(eventId)
-      const unpriced =
-        inventory && [...inventory.areas.values()].reduce((sum, area) => sum + notOffered(inventory, area), 0)
+      const { left, access, unpriced } = availabilityIn(inventory)
       const { capacity = 0, sold = 0 } = eventRow(inventory) ?? {}
       const times = { start, end, doors, salesFrom, salesUntil, isOpen: isOpen(event, nowMs) }
-      return { eventId, location, status, currency, capacity, sold, unpriced, ...times }
+      return { eventId, location, status, currency, capacity, sold, left, access, unpriced, ...times }
     }),
     priceLists: priceListsOf(open.length > 0 ? open : own),
     namesakes: all

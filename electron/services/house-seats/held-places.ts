@@ -1,5 +1,6 @@
 import { saleKeptFor } from '#shared/backups/kept-place'
 import { type Event, salesEndMs } from '#shared/events/event'
+import { isForAnybody } from '#shared/halls/seat-kind'
 import { endOf, type HoldRule } from '#shared/house-seats/rules'
 import type { Place } from '#shared/orders/order'
 import type { BlockWhy } from '#shared/selling/block'
@@ -97,7 +98,7 @@ function soldOutParts({ areas }: EventInventory): Set<string> {
     }
     for (const { seats } of kept.section?.rows ?? [])
       for (const { slot, zone, kind } of seats) {
-        if (kind === 'wheelchair' || kind === 'companion') continue
+        if (!isForAnybody(kind)) continue
         const shown = shownState(kept, slot)
         if (shown === slotState.sold || shown === slotState.reserved) sold.add(zone)
         else if (shown === slotState.free || shown === slotState.held) left.add(zone)

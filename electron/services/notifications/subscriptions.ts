@@ -3,7 +3,7 @@ import { type Event, isListed } from '#shared/events/event'
 import type { Subscription } from '#shared/notifications/contract'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type StoredSubscription } from '../../data/keyspace'
-import { eventRow, type ReplicaState } from '../../data/replica'
+import { availabilityIn, type ReplicaState } from '../../data/replica'
 import { editTries, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
@@ -38,8 +38,7 @@ export interface Subscriptions {
 /** The number of places that a limit is compared with. Places in baskets count as available, because they are often released. */
 export function placesLeft(state: ReplicaState, eventId: string): number {
   const inventory = state.inventories.get(eventId)
-  const { left = 0, held = 0 } = (!inventory?.unloaded && eventRow(inventory)) || {}
-  return left + held
+  return inventory?.unloaded ? 0 : availabilityIn(inventory, { withBaskets: true }).left
 }
 
 /** Whether more places are available than the waiting list needs. */

@@ -36,11 +36,14 @@ export async function withSales(
   }
   await replica.open(events.map(({ eventId }) => eventId))
   return events.map(({ eventId, name, start, status, currency }) => {
-    const { capacity = 0, left = 0 } =
-      (status !== 'cancelled' && eventRow(replica.state.inventories.get(eventId))) || {}
+    const {
+      capacity = 0,
+      left = 0,
+      access = 0,
+    } = (status !== 'cancelled' && eventRow(replica.state.inventories.get(eventId))) || {}
     const [total = none, onDay = none, dayBefore = none] =
       byCurrency.get(currency)?.map(sales => sales.get(eventId)) ?? []
-    return { eventId, name, start, status, currency, capacity, left, total, onDay, dayBefore }
+    return { eventId, name, start, status, currency, capacity, left, access, total, onDay, dayBefore }
   })
 }
 

@@ -42,11 +42,7 @@ export function letterOf(page: PromoterEmailData, { language, timeZone }: MailRe
       ? text.mail.afterPerformance(events.map(titleOf).join())
       : text.mail.morning(presenter, onDay),
     body: [
-      ...events.flatMap(event => [
-        { heading: titleOf(event) },
-        tableOf(event),
-        text.left(event.left, event.capacity),
-      ]),
+      ...events.flatMap(event => [{ heading: titleOf(event) }, tableOf(event), text.left(event)]),
       text.meaning,
     ],
   }

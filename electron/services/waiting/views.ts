@@ -2,13 +2,12 @@ import { isAction } from '#shared/contract/actions'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
-import { slotState } from '#shared/selling/occupancy'
 import type { ListFigures, WaitingList, WaitingListRow, WaitingStatus } from '#shared/waiting/contract'
 import { wished } from '#shared/waiting/entry'
 import { doorsMs } from '#shared/waiting/times'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { keyspace, type WaitingListEntry } from '../../data/keyspace'
-import { type AreaState, keptOf, shownState, type Touched, toldState } from '../../data/replica'
+import { keptOf, type Touched, toldState } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
@@ -70,16 +69,6 @@ async function statusesAt({ connection, replica }: WaitingListDependencies, even
   })
 }
 
-const accessibleLeftIn = (areas: Iterable<AreaState>): number =>
-  [...areas].flatMap(area =>
-    (area.section?.rows ?? []).flatMap(({ seats }) =>
-      seats.filter(
-        ({ kind, slot }) =>
-          (kind === 'wheelchair' || kind === 'companion') && shownState(area, slot) === slotState.free,
-      ),
-    ),
-  ).length
-
 /** @throws Refusal `NOT_FOUND` */
 export async function readList(parts: WaitingListDependencies, eventId: string): Promise<WaitingList> {
   const { state } = parts.replica
@@ -111,7 +100,6 @@ export async function readList(parts: WaitingListDependencies, eventId: string):
   const types = typesFor(state, { eventId, count: 1 }, venueTimeNow(parts))
   return {
     wishes: entries,
-    accessibleLeft: accessibleLeftIn(state.inventories.get(eventId)?.areas.values() ?? []),
     doorsAt: new Date(doorsMs(event)).toISOString(),
     offerMinutes: offerMinutesOf(state),
     ticketTypes: types.map(({ type, name, sells }) => ({ type, name, isSeated: sells.by === 'zones' })),

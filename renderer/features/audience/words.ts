@@ -2,6 +2,7 @@
 
 import type { Language } from '#shared/base/language'
 import * as english from '#shared/languages/en/audience'
+import type { Availability } from '#shared/selling/availability'
 import { daysBetween } from '../../ui/dates'
 import { catalogue, inPageLanguage, speak } from '../../ui/text/language'
 
@@ -22,6 +23,8 @@ const date = (instant: Instant, parts: Intl.DateTimeFormatOptions) =>
   catalogue.format.date(instant, timeZone, parts)
 
 export const money = (minor: number, currency: string) => catalogue.format.formatMoney(minor, currency)
+
+export const placesLeft = (places: Availability) => catalogue.commonText.placesLeft(places)
 
 /** `19:30` */
 export const timeOf = (instant: Instant) => date(instant, { hour: '2-digit', minute: '2-digit' })

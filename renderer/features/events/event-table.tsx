@@ -88,7 +88,7 @@ export function EventTable({ events, empty, isOver }: EventTableProps) {
             <SaleTag
               sale={leadingSale(row.production?.performances ?? [], now) ?? row}
               now={now}
-              isSoldOut={row.sold >= row.capacity}
+              places={row}
             />
           ),
         },

@@ -14,6 +14,8 @@ function longRun({ seated }: Recording): Production {
     doors: event.doors && later(event.doors, n - 8),
     capacity: 600,
     sold: Math.max(0, 580 - 37 * n),
+    left: Math.min(588, 8 + 37 * n),
+    access: 12,
     isOpen: n >= 2,
   }))
   const eventIds = dates.filter(date => date.isOpen).map(date => date.eventId)

@@ -1,6 +1,7 @@
 import { Ban, CalendarPlus, Copy, Lock, LockOpen, Mail, Trash2 } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { isListed } from '#shared/events/event'
+import { availabilityIn } from '../../sale/rules/area-counts'
 import type { PlannedInventory } from '../../stores/inventory'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
@@ -16,7 +17,7 @@ import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
 import { GuestLink } from './guest-link'
 import { SaleTag } from './sale-tag'
-import { hasBuyers, totalsOf, unpricedIn } from './totals'
+import { hasBuyers, totalsOf } from './totals'
 
 const text = eventsText.sale
 
@@ -27,7 +28,7 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
   const [, navigate] = useLocation()
   const now = useNow(60_000)
   const totals = totalsOf(inventory)
-  const unpriced = unpricedIn(inventory, inventory.ticketTypes)
+  const { left, access, unpriced } = availabilityIn(inventory, inventory.ticketTypes)
   const setState = useAction(
     async (state: 'on-sale' | 'closed') => void (await terminal.events.setEventState({ eventId, state })),
   )
@@ -47,7 +48,8 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
         <div className="grid gap-1.5">
           <Meter share={totals.capacity === 0 ? 0 : totals.sold / totals.capacity} />
           <dl className="grid grid-cols-[1fr_auto] gap-y-1 pt-1">
-            <Figure label={text.left} value={totals.free - unpriced} strong />
+            <Figure label={text.left} value={left} strong />
+            {access > 0 && <Figure label={text.access} value={access} />}
             {unpriced > 0 && <Figure label={text.unpriced} value={unpriced} />}
             <Figure label={text.soldCount} value={totals.sold} />
             <Figure label={text.reserved} value={totals.reserved} />

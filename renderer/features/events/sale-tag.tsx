@@ -1,7 +1,9 @@
 import { type EventSalePeriod, type SaleState, saleStateOf } from '#shared/events/sale-state'
+import type { Availability } from '#shared/selling/availability'
 import { useTimeZone } from '../../stores/terminal'
 import { Tag, type Tone } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'
+import { commonText } from '../../ui/text'
 import { eventsText as text } from '../../ui/text/later'
 
 const tones: Partial<Record<SaleState, Tone>> = { 'on-sale': 'ok', closed: 'warn', cancelled: 'danger' }
@@ -10,15 +12,16 @@ const tones: Partial<Record<SaleState, Tone>> = { 'on-sale': 'ok', closed: 'warn
 export function SaleTag({
   sale,
   now,
-  isSoldOut = false,
+  places,
 }: {
   sale: EventSalePeriod
   now: number
-  isSoldOut?: boolean
+  places?: Availability
 }) {
   const timeZone = useTimeZone()
   const state = saleStateOf(sale, now)
   if (state === 'not-yet') return <Tag>{text.opens(dayAndTime(sale.salesFrom ?? now, now, timeZone))}</Tag>
-  if (isSoldOut && sale.status === 'on-sale') return <Tag>{text.soldOut}</Tag>
+  if (places?.left === 0 && sale.status === 'on-sale')
+    return <Tag>{places.access > 0 ? commonText.placesLeft(places) : text.soldOut}</Tag>
   return <Tag tone={tones[state] ?? 'neutral'}>{state === 'ended' ? text.saleEnded : text.status[state]}</Tag>
 }

@@ -13,6 +13,7 @@ const event: OwnEvent = {
   currency: 'EUR',
   capacity: 300,
   left: 104,
+  access: 0,
   total: { tickets: 184, comps: 4, keptMinor: 2_880_00 },
   onDay: { tickets: 12, comps: 0, keptMinor: 192_00 },
   dayBefore: { tickets: 31, comps: 2, keptMinor: 464_00 },

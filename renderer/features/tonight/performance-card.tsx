@@ -28,7 +28,7 @@ export function PerformanceCard(props: {
 }) {
   const { event, topics, hasKeys, onChoose, onNewDay } = props
   const timeZone = useTimeZone()
-  const { eventId, name, start, location, status, sold, capacity, left, reserved = 0 } = event
+  const { eventId, name, start, location, status, sold, reserved = 0 } = event
   return (
     <div ref={hasKeys ? reveal : undefined} className="max-w-3xl scroll-m-1">
       <Card
@@ -54,8 +54,7 @@ export function PerformanceCard(props: {
         <Link href={counterPath(eventId)} className={rowLook}>
           <span className="col-start-2 text-label">{text.sold}</span>
           <EveningFigure value={sold}>
-            {status !== 'cancelled' &&
-              text.ofCapacity(capacity, left, reserved, event.isOnlyAccessLeft ?? false)}
+            {status !== 'cancelled' && text.ofCapacity(event, reserved)}
           </EveningFigure>
         </Link>
         {topics.map((topic, at) => (

@@ -14,6 +14,7 @@ import { KeyedButton } from '../../ui/keyed-button'
 import { KeysWait } from '../../ui/next-screen'
 import { orderOrigin } from '../../ui/order-origin'
 import { askedForm, askedWaitingEntry } from '../../ui/paths'
+import { commonText } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { useNow } from '../../ui/use-now'
@@ -35,7 +36,7 @@ export function WaitingPage({ event }: { event: EventSummary }) {
 }
 
 function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
-  const { eventId, currency, left } = event
+  const { eventId, currency } = event
   const { wishes: entries, bypass, doorsAt } = list
   const timeZone = useTimeZone()
   const now = useNow(10_000)
@@ -95,10 +96,7 @@ function Shown({ event, list }: { event: EventSummary; list: WaitingList }) {
         </Card>
         <div className="flex items-center justify-between gap-3 text-ink-soft text-meta">
           <p>
-            {left > 0 && text.free(left)}{' '}
-            {left > 0 && list.accessibleLeft
-              ? text.ofThemAccessible(Math.min(left, list.accessibleLeft))
-              : ''}{' '}
+            {event.left + event.access > 0 && `${commonText.placesLeft(event)}. `}
             {isOver ? text.isOver : served}
           </p>
           {!areDoorsOpen && <OfferTime minutes={list.offerMinutes} />}

@@ -2,7 +2,8 @@ import type { TicketType } from '#shared/events/event'
 import { bestGroups, leftOf } from '#shared/selling/best-available'
 import type { PlannedInventory } from '../../stores/inventory'
 import { named } from '../../ui/text'
-import { placesOf, type TicketOffer } from './offers'
+import { availabilityIn } from './area-counts'
+import type { TicketOffer } from './offers'
 import type { PlaceId } from './places'
 import type { TicketRequest } from './requests'
 import { seatedParts } from './seat-parts'
@@ -42,10 +43,10 @@ export function elsewhere(
   const parts = seatedParts(inventory, ownPlaces)
   const rest = priceTypes.slice(ownPlaces.length)
   const leftOfType = (type: TicketType): number => {
+    if (type.sells.by === 'area') return availabilityIn(inventory, [type]).left
+    // The customer's own seats can be offered again, so they count here too.
     const kind = accessible > 0 ? 'wheelchairs' : 'seats'
-    const zones = type.sells.by === 'zones' ? type.sells.zones : []
-    const seats = [...leftOf(parts, zones).values()].reduce((sum, each) => sum + each[kind], 0)
-    return placesOf(type, inventory.areas)?.left ?? seats
+    return [...leftOf(parts, type.sells.zones).values()].reduce((sum, each) => sum + each[kind], 0)
   }
   const onSale = offers
     .filter(({ type, whyNot }) => !whyNot && sellsAll(type, priceTypes))

@@ -2,16 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Event, TicketType } from '#shared/events/event'
 import { planOfInventory } from '../../seat-plan/plan'
 import { hallArea, hallSection } from '../../testing/hall'
-import {
-  chosenOffer,
-  hasFreePlace,
-  offerForZone,
-  offersOf,
-  placesOf,
-  priceFor,
-  priceKeys,
-  usualOffer,
-} from './offers'
+import { chosenOffer, offerForZone, offersOf, priceFor, priceKeys, usualOffer } from './offers'
 
 const event: Event = {
   eventId: 'suites',
@@ -106,29 +97,6 @@ describe('priceFor', () => {
   })
 })
 
-describe('placesOf', () => {
-  const areas = [
-    {
-      area: {
-        kind: 'general-admission' as const,
-        eventId: 'suites',
-        areaId: 'floor',
-        name: 'Floor',
-        capacity: 5,
-      },
-      states: '.s.hb',
-      holders: {},
-    },
-  ]
-  it('counts the available places in the area a type sells', () => {
-    expect(placesOf(ticket('f', 1, { sells: { by: 'area', areaId: 'floor' } }), areas)).toEqual({
-      capacity: 5,
-      left: 2,
-    })
-    expect(placesOf(ticket('a', 1), areas)).toBeUndefined()
-  })
-})
-
 describe('the venue’s list of price types', () => {
   const listed = ['student', 'child', 'senior'].map(priceType => ({ priceType, name: priceType }))
   it('leaves a key unused for a price type this event lacks, and puts unlisted types last', () => {
@@ -151,7 +119,6 @@ it('distinguishes a sold-out zone from one with seats left', () => {
     hallArea(hallSection({ sectionId: zone, rows: [3], at: [0, n * 100], zone }), states),
   )
   const inventory = { areas, plan: planOfInventory({ areas, stages: [] }) }
-  expect(['a', 'b'].map(zone => hasFreePlace(inventory, ticket(zone, 1)))).toEqual([false, true])
   const offers = ['a', 'b'].map(zone => ({ type: ticket(zone, 1), whyNot: undefined }))
   expect(usualOffer(inventory, offers)?.type.type).toBe('b')
   expect(usualOffer(inventory, offers.slice(0, 1))?.type.type).toBe('a')

@@ -1,8 +1,8 @@
 import type { Inventory } from '#shared/events/contract'
-import { type Price, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
+import { type Price, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { isForOne } from '#shared/events/price-terms'
-import { countSlots, slotState } from '#shared/selling/occupancy'
 import type { PlannedInventory } from '../../stores/inventory'
+import { availabilityIn } from './area-counts'
 
 /** A ticket type as currently offered at the counter. `whyNot` is the reason why it cannot be sold, if any. */
 export interface TicketOffer {
@@ -41,7 +41,7 @@ export function usualOffer(
   offers: readonly TicketOffer[],
 ): TicketOffer | undefined {
   return (
-    offers.find(({ type, whyNot }) => !whyNot && hasFreePlace(inventory, type)) ??
+    offers.find(({ type, whyNot }) => !whyNot && availabilityIn(inventory, [type]).left > 0) ??
     chosenOffer(offers, undefined)
   )
 }
@@ -76,30 +76,4 @@ export function priceFor({ type, prices }: TicketType, priceType?: string): Pric
   const price = prices.find(price => price.priceType === priceType) ?? prices.find(isForOne) ?? prices[0]
   if (!price) throw new Error(`The ticket type ${type} has no price`)
   return price
-}
-
-/** How many places a general-admission offer has, and how many are left; undefined for numbered seats. */
-export function placesOf(
-  type: TicketType,
-  areas: Inventory['areas'],
-): { capacity: number; left: number } | undefined {
-  const { sells } = type
-  const found = sells.by === 'area' ? areas.find(({ area }) => area.areaId === sells.areaId) : undefined
-  return found && { capacity: placeCount(found.area), left: countSlots(found.states, slotState.free) }
-}
-
-/** Whether a ticket type has any place available. */
-export function hasFreePlace(
-  { areas, plan }: Pick<PlannedInventory, 'areas' | 'plan'>,
-  type: TicketType,
-): boolean {
-  const { sells } = type
-  if (sells.by === 'area') return placesOf(type, areas)?.left !== 0
-  const isSoldZone = plan.zones.map(zone => sells.zones.includes(zone))
-  return plan.areas.some(({ areaId, indexOfSlot }) => {
-    const states = areas.find(({ area }) => area.areaId === areaId)?.states ?? ''
-    return indexOfSlot.some(
-      (seat, slot) => states[slot] === slotState.free && isSoldZone[plan.zone[seat] ?? -1],
-    )
-  })
 }

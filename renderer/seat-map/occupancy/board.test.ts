@@ -110,13 +110,12 @@ describe('a picked seat', () => {
 })
 
 describe('availability', () => {
-  it('is counted by zone and by area', () => {
+  it('is counted by area', () => {
     const board = boardOf(view({ ours: [{ areaId: 'balcony', slot: 0 }] }))
-    expect(board.zones).toEqual([
-      { capacity: 5, left: 1 },
-      { capacity: 3, left: 2 },
+    expect(board.areas).toEqual([
+      { capacity: 5, left: 1, access: 0 },
+      { capacity: 3, left: 2, access: 0 },
     ])
-    expect(board.areas).toEqual(board.zones)
   })
 
   it('matches a full recount after any changes', () => {
@@ -130,7 +129,7 @@ describe('availability', () => {
       fc.property(fc.array(views, { minLength: 1, maxLength: 6 }), sequence => {
         const [grown, fresh] = [boardOf(...sequence), boardOf(sequence.at(-1) ?? view())]
         expect(grown.looks).toEqual(fresh.looks)
-        expect(grown.zones).toEqual(fresh.zones)
+        expect(grown.areas).toEqual(fresh.areas)
       }),
     )
   })

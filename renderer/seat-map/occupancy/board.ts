@@ -1,12 +1,8 @@
 import { type HoldRules, usualHoldRules } from '#shared/house-seats/rules'
+import { type Availability, countedAs } from '#shared/selling/availability'
 import type { BlockWhy } from '#shared/selling/block'
-import { marksOf, rowOf, type SeatPlan, seatAt } from '../../seat-plan/plan'
+import { countedSeat, rowOf, type SeatPlan, seatAt } from '../../seat-plan/plan'
 import { type AreaView, look, lookOfState, type OccupancyView } from './looks'
-
-interface ZoneAvailability {
-  capacity: number
-  left: number
-}
 
 /**
  * The current appearance of every seat on a plan. The cost of an update depends on the size of the change, not the size
@@ -17,9 +13,8 @@ export interface Board {
   readonly plan: SeatPlan
   /** Each seat's look, by seat index. See `look`. */
   readonly looks: Uint8Array
-  /** The total and available seat counts, by zone index and by area index. */
-  readonly zones: readonly Readonly<ZoneAvailability>[]
-  readonly areas: readonly Readonly<ZoneAvailability>[]
+  /** The total and available seat counts, by area index. */
+  readonly areas: readonly Readonly<Availability & { capacity: number }>[]
   /** Each area's slot states and holders, by area index; undefined for an area without data. */
   readonly views: readonly (AreaView | undefined)[]
   /** The seats in the selection that the user is making. They are drawn as if they had already been requested. */
@@ -59,8 +54,7 @@ export function createBoard(plan: SeatPlan): Board {
   /** The looks from the inventory feed alone, without the seats that this page holds, has requested or is waiting for. */
   const venue = new Uint8Array(plan.count).fill(look.gone)
   const views: (AreaView | undefined)[] = plan.areas.map(() => undefined)
-  const zones = plan.zones.map(() => ({ capacity: 0, left: 0 }))
-  const areas = plan.areas.map(() => ({ capacity: 0, left: 0 }))
+  const areas = plan.areas.map(() => ({ capacity: 0, left: 0, access: 0 }))
   const areaOfRow = plan.rows.map(row => row.area)
   const indexOfArea = new Map(plan.areas.map(({ areaId }, index) => [areaId, index]))
   let marks = new Map<number, number>()
@@ -70,15 +64,12 @@ export function createBoard(plan: SeatPlan): Board {
   let picked: ReadonlySet<number> = new Set()
   const listeners = new Set<() => void>()
 
-  for (let index = 0; index < plan.count; index++) {
-    for (const places of placesOf(index)) places.capacity++
-  }
+  for (let index = 0; index < plan.count; index++) count(index, 1, 'capacity')
 
-  function placesOf(index: number): ZoneAvailability[] {
-    const zone = zones[plan.zone[index] ?? -1]
+  function count(index: number, more: number, figure?: 'capacity') {
     const area = areas[areaOfRow[plan.row[index] ?? -1] ?? -1]
-    // A wheelchair place that replaces other seats is not counted in addition to them.
-    return zone && area && !marksOf(plan, index).insteadOf ? [zone, area] : []
+    const kind = countedAs(countedSeat(plan, index))
+    if (area && kind !== 'spare') area[figure ?? kind] += more
   }
 
   function show(index: number, next: number) {
@@ -87,7 +78,7 @@ export function createBoard(plan: SeatPlan): Board {
     looks[index] = next
     changed.add(index)
     const more = Number(next === look.free) - Number(before === look.free)
-    if (more !== 0) for (const places of placesOf(index)) places.left += more
+    if (more !== 0) count(index, more)
   }
 
   function setVenue(index: number, code: number) {
@@ -152,7 +143,6 @@ export function createBoard(plan: SeatPlan): Board {
   return {
     plan,
     looks,
-    zones,
     areas,
     views,
     get holdRules() {

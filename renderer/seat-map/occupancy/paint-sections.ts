@@ -113,7 +113,8 @@ function paintWords(ctx: CanvasContext, scene: Scene, { board }: SectionsShown, 
   const x = (outline.x - camera.left) * camera.scale
   const y = (outline.y - camera.top) * camera.scale
   const name = named(plan.areas[outline.area]?.name ?? '')
-  const figure = String(board.areas[outline.area]?.left ?? 0)
+  const { left = 0, access = 0 } = board.areas[outline.area] ?? {}
+  const figure = access > 0 ? `${left} + ${access}` : String(left)
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   ctx.lineJoin = 'round'

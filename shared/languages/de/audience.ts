@@ -14,8 +14,6 @@ export const guestText: Catalogue['guestText'] = {
   startAgain: 'Von vorn',
   close: 'Schließen',
   tickets,
-  free: n => `${count(n)} frei`,
-  onlyLeft: n => `Nur noch ${count(n)}`,
   soldOut: 'Ausverkauft',
   whyNot: {
     cancelled: 'Abgesagt',

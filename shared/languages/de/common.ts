@@ -6,7 +6,10 @@ export const commonText: Catalogue['commonText'] = {
   productTail: 'Box Office',
   roles: { customer: 'Kunde', cashier: 'Kasse', manager: 'Leitung', admin: 'Admin' },
   organiser: 'Veranstalter',
-  placesLeft: left => (left === 0 ? 'Ausverkauft' : `${count(left)} frei`),
+  placesLeft: ({ left, access }) =>
+    left + access === 0
+      ? 'Ausverkauft'
+      : `${count(left)} frei${access > 0 ? ` + ${count(access)} barrierefrei` : ''}`,
   loading: 'Lädt',
   close: 'Schließen',
   notCopied: 'Nicht kopiert. Markieren Sie den Text und drücken Sie Strg+C.',

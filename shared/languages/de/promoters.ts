@@ -1,4 +1,5 @@
 import type { Catalogue } from '..'
+import { commonText } from './common'
 import { count, counted } from './format'
 
 export const promotersText: Catalogue['promotersText'] = {
@@ -43,7 +44,7 @@ export const promoterText: Catalogue['promoterText'] = {
   today: 'Heute',
   yesterday: 'Gestern',
   nothingSold: 'Noch ist nichts verkauft.',
-  left: (left, capacity) => `${count(left)} von ${counted(capacity, 'Platz', 'Plätzen')} frei`,
+  left: event => `${commonText.placesLeft(event)} (${counted(event.capacity, 'Platz', 'Plätze')} insgesamt)`,
   settled: (mark, day) =>
     `Abrechnung ${mark} für alle ihre Veranstaltungen, abgeschlossen und als bezahlt gebucht am ${day}`,
   changedSince:

@@ -1,4 +1,5 @@
 import type { Catalogue } from '..'
+import { commonText } from './common'
 import { count } from './format'
 
 export const tonightText: Catalogue['tonightText'] = {
@@ -9,8 +10,8 @@ export const tonightText: Catalogue['tonightText'] = {
   toGuests: 'Ihre Gäste und die Wartenden stehen unter Ausfall.',
   postponedTo: start => `Verschoben auf ${start}`,
   sold: 'Verkauft',
-  ofCapacity: (capacity, left, reserved, isOnlyAccess) =>
-    `von ${count(capacity)}, ${left > 0 ? count(left) : 'nichts'} frei${isOnlyAccess ? ' für Rollstuhl und Begleitung' : ''}${reserved > 0 ? `, ${count(reserved)} reserviert` : ''}`,
+  ofCapacity: (event, reserved) =>
+    `von ${count(event.capacity)}${reserved > 0 ? `, ${count(reserved)} reserviert` : ''} · ${commonText.placesLeft(event)}`,
   cancelled: 'Die Vorstellung ist abgesagt',
   back: 'Alle Vorstellungen dieses Tages',
   topics: 'Listen dieser Vorstellung',

@@ -35,8 +35,6 @@ export const waitingText: Catalogue['waitingText'] = {
   doorsAhead: when => `Ab dem Einlass, ${when}, gehen Angebote nur ins Foyer.`,
   doorsOpen: 'Der Einlass läuft: Angebote bekommt nur, wer im Foyer ist, für fünf Minuten.',
   isOver: 'Der Verkauf ist beendet, darum bekommt niemand mehr ein Angebot.',
-  ofThemAccessible: n => `Davon ${count(n)} nur für Rollstuhl und Begleitung.`,
-  free: n => `${seats(n)} frei.`,
   offerTime: 'Wie lange ein Angebot gilt',
   lastsMinutes: n => `Angebote gelten ${counted(n, 'Minute', 'Minuten')}`,
   lastsHours: n => `Angebote gelten ${counted(n, 'Stunde', 'Stunden')}`,

@@ -38,8 +38,6 @@ export const guestText = {
   startAgain: 'Start again',
   close: 'Close',
   tickets,
-  free: (n: number) => `${count(n)} available`,
-  onlyLeft: (n: number) => `Only ${count(n)} left`,
   soldOut: 'Sold out',
   whyNot: {
     cancelled: 'Cancelled',

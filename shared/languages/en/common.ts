@@ -1,5 +1,6 @@
 import type { PaymentMethod } from '../../orders/order'
 import type { OrderStateName } from '../../orders/order-states'
+import type { Availability } from '../../selling/availability'
 import type { Role } from '../../users/roles'
 import { count } from './format'
 
@@ -12,7 +13,8 @@ export const commonText = {
     string
   >,
   organiser: 'Promoter',
-  placesLeft: (left: number) => (left === 0 ? 'Sold out' : `${count(left)} left`),
+  placesLeft: ({ left, access }: Availability) =>
+    left + access === 0 ? 'Sold out' : `${count(left)} left${access > 0 ? ` + ${count(access)} access` : ''}`,
   loading: 'Loading',
   close: 'Close',
   notCopied: 'Could not copy. Select the text and press Ctrl+C.',

@@ -1,3 +1,5 @@
+import type { Availability } from '../../selling/availability'
+import { commonText } from './common'
 import { count, counted } from './format'
 
 /** The Promoters page, for managers. */
@@ -45,7 +47,8 @@ export const promoterText = {
   today: 'Today',
   yesterday: 'Yesterday',
   nothingSold: 'No sales yet.',
-  left: (left: number, capacity: number) => `${count(left)} of ${counted(capacity, 'ticket')} left`,
+  left: (event: Availability & { capacity: number }) =>
+    `${commonText.placesLeft(event)} (capacity ${count(event.capacity)})`,
   settled: (mark: string, day: string) =>
     `Settlement ${mark} (all included events), closed and recorded as paid on ${day}`,
   changedSince:

@@ -1,3 +1,5 @@
+import type { Availability } from '../../selling/availability'
+import { commonText } from './common'
 import { count } from './format'
 
 /** Text for the Front of house screen. Each of its tabs has its own file. */
@@ -9,8 +11,8 @@ export const tonightText = {
   toGuests: 'See Cancel or postpone for its ticket holders and waiting list.',
   postponedTo: (start: string) => `Postponed to ${start}`,
   sold: 'Sold',
-  ofCapacity: (capacity: number, left: number, reserved: number, isOnlyAccess: boolean) =>
-    `of ${count(capacity)}, ${left > 0 ? count(left) : 'none'} available${isOnlyAccess ? ' for wheelchairs and companions' : ''}${reserved > 0 ? `, ${count(reserved)} reserved` : ''}`,
+  ofCapacity: (event: Availability & { capacity: number }, reserved: number) =>
+    `of ${count(event.capacity)}${reserved > 0 ? `, ${count(reserved)} reserved` : ''} · ${commonText.placesLeft(event)}`,
   cancelled: 'This performance has been cancelled',
   back: 'All performances on this day',
   topics: 'Lists for this performance',

@@ -39,9 +39,6 @@ export const waitingText = {
   doorsAhead: (when: string) => `Once the doors open (${when}), offers go only to people in the foyer.`,
   doorsOpen: 'The doors are open. Offers now go only to people in the foyer and last five minutes.',
   isOver: 'Sales have closed, so no more offers will be made.',
-  ofThemAccessible: (n: number) =>
-    `This includes ${count(n)} for wheelchair users and their companions only.`,
-  free: (n: number) => `${places(n)} available.`,
   offerTime: 'How long an offer lasts',
   lastsMinutes: (n: number) => `Offers last ${counted(n, 'minute')}`,
   lastsHours: (n: number) => `Offers last ${counted(n, 'hour')}`,

@@ -23,7 +23,7 @@ export function HowMany({ sale, onBest }: { sale: KioskSale; onBest(isSeated: bo
   const first = stockFor(1)?.type
   if (!first) {
     const whyNot = stocks.every(stock => stock.whyNot) && (stocks[0]?.whyNot ?? 'closed')
-    const isSoldOut = stocks.every(stock => stock.whyNot || stock.left === 0)
+    const isSoldOut = stocks.every(stock => stock.whyNot || stock.left + stock.access === 0)
     return (
       <h2 className="text-title">
         {whyNot ? text.whyNot[whyNot] : isSoldOut ? text.soldOut : text.event.prices}

@@ -4,7 +4,7 @@ import { classes } from '../../../ui/classes'
 import { linesAt, withMore, without } from '../basket/requests'
 import { cardLook, Key } from '../parts/controls'
 import { choose } from '../state/basket'
-import { money, named, text } from '../words'
+import { money, named, placesLeft, text } from '../words'
 import type { KioskSale, Stock } from './use-inventory'
 
 interface PricesProps {
@@ -54,7 +54,8 @@ export const Swatch = ({ look }: { look: string | number }) => (
   />
 )
 
-function StockTitle({ stock: { type, colour, left, whyNot } }: { stock: Stock }) {
+function StockTitle({ stock }: { stock: Stock }) {
+  const { type, colour, whyNot } = stock
   return (
     <div>
       <div className="flex items-center gap-2">
@@ -62,9 +63,7 @@ function StockTitle({ stock: { type, colour, left, whyNot } }: { stock: Stock })
         <h3 className="grow text-tender">
           <bdi>{named(type.name)}</bdi>
         </h3>
-        <p className="shrink-0 text-ink-soft">
-          {whyNot ? text.whyNot[whyNot] : left > 0 ? text.free(left) : text.soldOut}
-        </p>
+        <p className="shrink-0 text-ink-soft">{whyNot ? text.whyNot[whyNot] : placesLeft(stock)}</p>
       </div>
       <bdi className="text-ink-soft">{named(type.note ?? '')}</bdi>
     </div>
@@ -72,7 +71,9 @@ function StockTitle({ stock: { type, colour, left, whyNot } }: { stock: Stock })
 }
 
 function PriceRow({ sale, isPicked, stock, price }: PricesProps & { stock: Stock; price: Price }) {
-  const { type, whyNot, left } = stock
+  const { type, whyNot } = stock
+  // A customer who has picked a wheelchair space can add its companion seat.
+  const left = stock.left + (isPicked ? stock.access : 0)
   const count = linesAt(sale.lines, type, price).length
   const name = `${named(type.name)}, ${named(price.name)}`
   return (

@@ -1,10 +1,11 @@
 import { useState } from 'react'
+import { countedAs } from '#shared/selling/availability'
 import { standingOf } from '../../../seat-map/occupancy/board'
 import { look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
-import { labelOf, type SeatPlanRow, seatAt } from '../../../seat-plan/plan'
+import { countedSeat, labelOf, type SeatPlanRow, seatAt } from '../../../seat-plan/plan'
 import { Empty, Key, Picker } from '../parts/controls'
-import { money, named, text } from '../words'
+import { money, named, placesLeft, text } from '../words'
 import { isOpen, noteOn, type SeatsProps, ticketFor } from './seats'
 import type { KioskSale } from './use-inventory'
 
@@ -31,8 +32,12 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
   const row = plan.rows[chosen] ?? plan.rows[0]
   useBoard(board, () => row && standingOf(board, row.first, row.count))
   if (!row) return null
-  const freeIn = (planRow: SeatPlanRow) =>
-    seatsOf(planRow).filter(index => board.looks[index] === look.free).length
+  const freeIn = (planRow: SeatPlanRow) => {
+    const counts = { left: 0, access: 0, spare: 0 }
+    for (const index of seatsOf(planRow))
+      if (board.looks[index] === look.free) counts[countedAs(countedSeat(plan, index))]++
+    return counts
+  }
   const seats = seatsOf(row).filter(index => index === touched || isOpen(sale, index))
   return (
     <>
@@ -42,7 +47,7 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
           value={String(row.area)}
           options={plan.areas.map(({ name }, n) => [
             String(n),
-            `${named(name)} · ${text.free(board.areas[n]?.left ?? 0)}`,
+            `${named(name)} · ${placesLeft(board.areas[n] ?? { left: 0, access: 0 })}`,
           ])}
           onValue={area => setChosen(plan.rows.findIndex(row => row.area === Number(area)))}
         />
@@ -54,7 +59,7 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
               ? [
                   [
                     String(n),
-                    `${text.seats.row} ${candidate.label} · ${text.free(freeIn(candidate))}`,
+                    `${text.seats.row} ${candidate.label} · ${placesLeft(freeIn(candidate))}`,
                   ] as const,
                 ]
               : [],

@@ -1,8 +1,10 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Inventory, InventoryChange } from '#shared/events/contract'
-import { offerForZone, offersOf, placesOf, type TicketOffer } from '../../../sale/rules/offers'
+import type { Availability } from '#shared/selling/availability'
+import { availabilityIn } from '../../../sale/rules/area-counts'
+import { offerForZone, offersOf, type TicketOffer } from '../../../sale/rules/offers'
 import { gridIndexOf } from '../../../seat-map/grid-index'
-import { type Board, createBoard } from '../../../seat-map/occupancy/board'
+import { createBoard } from '../../../seat-map/occupancy/board'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
 import { planOfInventory } from '../../../seat-plan/plan'
@@ -30,8 +32,7 @@ export function useInventory(eventId: string): PlannedInventory | 'gone' | undef
 }
 
 /** A ticket type with the number of places available and, if it has seats, their colour. */
-export interface Stock extends TicketOffer {
-  left: number
+export interface Stock extends TicketOffer, Availability {
   colour: number | undefined
 }
 
@@ -62,19 +63,14 @@ export function useSale(inventory: PlannedInventory) {
     const zonesOnSale = new Set(plan.zones.filter((_, zone) => soldAs[zone] && !soldAs[zone].whyNot))
     board.update({ areas, ours: lines, asked: [], unknown: [], zonesOnSale })
   }, [board, plan, areas, lines, soldAs])
-  useBoard(board, () => board.zones.map(({ left }) => left).join())
+  useBoard(board, () => board.areas.map(({ left, access }) => [left, access]).join())
 
   const stocks = offers.map(
     (offer): Stock => ({
       ...offer,
-      left: placesOf(offer.type, areas)?.left ?? seatsLeft(board, offer),
+      ...availabilityIn(inventory, [offer.type]),
       colour: seated.includes(offer) ? zoneColour(seated.indexOf(offer)) : undefined,
     }),
   )
   return { event, plan, grid, board, lines, stocks, soldAs, zoneColours }
-}
-
-function seatsLeft({ plan, zones }: Board, { type: { sells } }: TicketOffer): number {
-  const isSold = (zone: number) => sells.by === 'zones' && sells.zones.includes(plan.zones[zone] ?? '')
-  return zones.reduce((sum, { left }, zone) => sum + (isSold(zone) ? left : 0), 0)
 }

@@ -5,7 +5,7 @@ import { cardLook } from '../parts/controls'
 import { useLists } from '../state/customer'
 import { useEvents } from '../state/open-window'
 import { go } from '../state/visit'
-import { dayOf, money, named, text, timeOf } from '../words'
+import { dayOf, money, named, placesLeft, text, timeOf } from '../words'
 
 /** A card shows the number of places left once that number falls to this threshold. */
 const fewPlaces = 12
@@ -16,10 +16,9 @@ function posterOf(typeNumber: number): string {
   return `linear-gradient(135deg, oklch(0.44 0.11 ${hue}), oklch(0.28 0.07 ${hue + 20}))`
 }
 
-function warningOf({ status, left }: KioskEvent): string | undefined {
+function warningOf({ status, left, access }: KioskEvent): string | undefined {
   if (status !== 'on-sale') return text.whyNot[status === 'cancelled' ? 'cancelled' : 'closed']
-  if (left <= 0) return text.soldOut
-  return left <= fewPlaces ? text.onlyLeft(left) : undefined
+  return left <= fewPlaces ? placesLeft({ left, access }) : undefined
 }
 
 export function EventCards({ events, withDay = false }: { events: KioskEvent[]; withDay?: boolean }) {

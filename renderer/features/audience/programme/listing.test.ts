@@ -12,6 +12,7 @@ const event = (name: string, start: string, end?: string): KioskEvent => ({
   status: 'on-sale',
   currency: 'EUR',
   left: 1,
+  access: 0,
 })
 const events = [
   event('late', '2026-11-20T23:30:00Z'),

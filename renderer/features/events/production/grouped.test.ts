@@ -11,9 +11,11 @@ it('excludes a cancelled date from its production’s capacity', () => {
     currency: 'EUR',
     capacity: 200,
     sold: 5,
+    left: 191,
+    access: 4,
   }
   const dates = (['cancelled', 'closed'] as const).map(status => ({ ...date, eventId: status, status }))
-  expect(grouped(dates, [])).toMatchObject([{ capacity: 200, sold: 5 }])
+  expect(grouped(dates, [])).toMatchObject([{ capacity: 200, sold: 5, left: 191, access: 4 }])
   const named = ['Preview', 'Run', 'Run', 'Gala'].map(name => ({
     ...date,
     name,

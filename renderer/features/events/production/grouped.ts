@@ -16,7 +16,8 @@ export function grouped(events: readonly ManagedEvent[], open: readonly string[]
     const [next, second] = performances
     if (!next || !second) return performances
     const played = performances.filter(one => one.status !== 'cancelled')
-    const sum = (of: 'sold' | 'capacity') => played.reduce((total, one) => total + one[of], 0)
+    const sum = (of: 'sold' | 'capacity' | 'left' | 'access') =>
+      played.reduce((total, one) => total + one[of], 0)
     const isOpen = open.includes(productionId)
     return [
       {
@@ -24,6 +25,8 @@ export function grouped(events: readonly ManagedEvent[], open: readonly string[]
         name: usualName(performances),
         sold: sum('sold'),
         capacity: sum('capacity'),
+        left: sum('left'),
+        access: sum('access'),
         production: { productionId, performances, isOpen },
       },
       ...(isOpen ? performances.map(one => ({ ...one, isPerformance: true })) : []),

@@ -65,7 +65,7 @@ export function EventsPage() {
             counted(text.today, event => event.onDay.tickets),
             counted(text.yesterday, event => event.dayBefore.tickets),
             counted(headings.comps, event => event.total.comps),
-            counted(headings.left, event => event.left),
+            counted(headings.available, event => event.left),
             {
               id: 'kept',
               title: headings.kept,

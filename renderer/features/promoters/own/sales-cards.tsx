@@ -22,7 +22,7 @@ export function SalesCard({ event }: EventInDetail) {
   return (
     <Card
       title={text.sales}
-      aside={booksText.values[`date-${event.status}`] ?? text.left(event.left, event.capacity)}
+      aside={booksText.values[`date-${event.status}`] ?? text.left(event)}
       className="overflow-hidden"
     >
       <Table<(typeof rows)[number]>

@@ -1,16 +1,17 @@
-import { useMemo } from 'react'
+import { useCallback } from 'react'
 import { placeCount } from '#shared/events/event'
 import { saleStateOf } from '#shared/events/sale-state'
 import { slotState } from '#shared/selling/occupancy'
-import { areasNow, type InventoryFacts, useInventory, useSeatPlan } from '../../../stores/inventory'
+import { placesIn } from '../../../sale/rules/area-counts'
+import { areasNow, type InventoryFacts, useInventory } from '../../../stores/inventory'
 import { useTimeZone } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { clockTime, dayAndTime, shortDay, timeOfDay } from '../../../ui/dates'
 import { LiveText } from '../../../ui/live-text'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { leftCounter, placesIn } from './area-counts'
 import { PerformanceDate } from './performance-date'
+import { availabilityNow } from './use-availability'
 
 const minuteMs = 60_000
 
@@ -19,11 +20,7 @@ export function EventHead({ inventory: { event, ticketTypes } }: { inventory: In
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
   const staleSince = useStaleSince()
-  const plan = useSeatPlan()
-  const left = useMemo(() => {
-    const count = leftCounter(plan, ticketTypes)
-    return () => counterText.left(count(areasNow()))
-  }, [plan, ticketTypes])
+  const left = useCallback(() => counterText.left(availabilityNow(ticketTypes)), [ticketTypes])
   const about = [
     event.end && counterText.until(dayAndTime(event.end, now, timeZone)),
     event.doors && counterText.doors(timeOfDay(event.doors, timeZone)),

@@ -1,11 +1,9 @@
-import { type ReactNode, useCallback, useEffect, useRef } from 'react'
+import { useCallback, useEffect, useRef } from 'react'
 import { placesAvailability } from '../../../sale/rules/availability'
 import { priceFor, type TicketOffer } from '../../../sale/rules/offers'
-import type { Board } from '../../../seat-map/occupancy/board'
 import { toggleFilter } from '../../../seat-map/occupancy/filter'
-import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
-import type { InventoryFacts } from '../../../stores/inventory'
+import { type InventoryFacts, useInventory } from '../../../stores/inventory'
 import { classes } from '../../../ui/classes'
 import { LiveText } from '../../../ui/live-text'
 import { loadedLater, Nothing } from '../../../ui/loaded-later'
@@ -13,7 +11,7 @@ import { counterText, formatMoney, named } from '../../../ui/text'
 import type { EventSelection } from '../choice'
 import { useDesk } from '../desk'
 import type { SeatOffer } from './seat-offers'
-import { usePlacesOf } from './use-places-of'
+import { availabilityNow } from './use-availability'
 
 const BestSeats = loadedLater('BestSeats', () => import('./best-seats'), Nothing)
 
@@ -28,20 +26,14 @@ const swatches = [
   'bg-zone-h border-zone-h-line',
 ]
 
-interface OfferAvailability {
-  capacity: number
-  left: number
-}
-
 export interface OfferChipsProps {
   choice: EventSelection<InventoryFacts>
-  board: Board
   /** The offers, in the order of their colours. */
   seatOffers: readonly SeatOffer[]
 }
 
 /** A seated event's offers, each with its colour, price and remaining seats. The price keys sell the selected offer. */
-export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
+export function OfferChips({ choice, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
       className="relative flex min-h-11 min-w-0 shrink-0 items-start gap-1.5 px-3 py-2"
@@ -49,82 +41,41 @@ export function OfferChips({ choice, board, seatOffers }: OfferChipsProps) {
     >
       <div className="flex max-h-26 min-w-0 flex-wrap items-center gap-1.5 overflow-y-auto">
         {seatOffers.map(({ offer, zones }, order) => (
-          <SeatsChip
+          <OfferChip
             key={offer.type.type}
             choice={choice}
-            board={board}
             offer={offer}
             swatch={swatches[zoneColour(order)]}
             zones={zones}
           />
         ))}
-        {choice.offers.map(offer => (
-          <PlacesChip key={offer.type.type} choice={choice} offer={offer} />
-        ))}
+        {choice.offers
+          .filter(({ type }) => type.sells.by === 'area')
+          .map(offer => (
+            <OfferChip key={offer.type.type} choice={choice} offer={offer} />
+          ))}
       </div>
       <BestSeats choice={choice} />
     </fieldset>
   )
 }
 
-/** The chip for an offer of numbered seats. */
-function SeatsChip(props: {
-  choice: EventSelection<InventoryFacts>
-  board: Board
-  offer: TicketOffer
-  swatch: string | undefined
-  zones: readonly string[]
-}) {
-  const { board, zones, ...own } = props
-  const now = useCallback((): OfferAvailability => {
-    const all = zones.flatMap(zone => board.zones[board.plan.zones.indexOf(zone)] ?? [])
-    const sum = (of: 'capacity' | 'left') => all.reduce((total, places) => total + places[of], 0)
-    return { capacity: sum('capacity'), left: sum('left') }
-  }, [board, zones])
-  const status = useBoard(board, () => placesAvailability(now()))
-  // The board reports zero seats left until its seats have loaded.
-  const text = useCallback(
-    () => (board.views.some(Boolean) ? counterText.left(now().left) : ''),
-    [board, now],
-  )
-  return (
-    <OfferChip
-      {...own}
-      zones={zones}
-      standing={status}
-      left={<LiveText follow={board.onChange} text={text} />}
-    />
-  )
-}
-
-/** The chip for an offer of unnumbered places at a seated event. */
-function PlacesChip({ choice, offer }: { choice: EventSelection<InventoryFacts>; offer: TicketOffer }) {
-  const places = usePlacesOf(offer.type)
-  if (!places) return null
-  const left = counterText.left(places.left)
-  return <OfferChip choice={choice} offer={offer} standing={placesAvailability(places)} left={left} />
-}
-
 function OfferChip({
   choice: { inventory, chosen },
   offer,
   swatch,
-  standing: status,
-  left,
   zones,
 }: {
   choice: EventSelection<InventoryFacts>
   offer: TicketOffer
   swatch?: string | undefined
-  standing: ReturnType<typeof placesAvailability>
-  /** A label showing how many places are left. */
-  left: ReactNode
   /** For numbered seats: the zones that a click highlights on the map. */
   zones?: readonly string[]
 }) {
   const price = priceFor(offer.type)
   const isPressed = chosen?.type.type === offer.type.type
-  const isLow = status === 'low'
+  const isLow = useInventory(() => placesAvailability(availabilityNow([offer.type])) === 'low')
+  const left = useCallback(() => counterText.left(availabilityNow([offer.type])), [offer.type])
   const chip = useRef<HTMLButtonElement>(null)
   // With many zones, only a few rows of chips are visible, so scroll the selected chip into view.
   useEffect(() => {
@@ -154,7 +105,11 @@ function OfferChip({
             )}
       </span>
       <span className={isLow && !offer.whyNot ? 'font-semibold text-warn' : 'text-ink-faint'}>
-        {offer.whyNot ? counterText.whyNot[offer.whyNot] : left}
+        {offer.whyNot ? (
+          counterText.whyNot[offer.whyNot]
+        ) : (
+          <LiveText follow={useInventory.subscribe} text={left} />
+        )}
       </span>
     </button>
   )

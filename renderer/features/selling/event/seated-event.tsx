@@ -61,7 +61,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   }
   return (
     <>
-      <OfferChips choice={choice} board={board} seatOffers={seatOffers} />
+      <OfferChips choice={choice} seatOffers={seatOffers} />
       <SeatMap
         // The map tracks seats by index, so remount it when the sections change.
         key={plan.areas.map(({ about }) => `${about.sectionId} ${about.version}`).join()}

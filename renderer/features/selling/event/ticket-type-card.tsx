@@ -11,7 +11,7 @@ import { count, counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { priceInWords } from '../prices/price-words'
 import { PriceSteppers } from './price-steppers'
-import { usePlacesOf } from './use-places-of'
+import { useAvailability } from './use-availability'
 
 /** The number of prices shown on a collapsed card. The selected card shows all its prices, each with a stepper. */
 const pricesShown = 3
@@ -25,8 +25,8 @@ export interface TicketTypeCardProps {
 /** One ticket type, with its prices and availability. When selected, it shows a stepper for each price. */
 export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardProps) {
   const { type, whyNot } = offer
-  const places = usePlacesOf(type)
-  const status = places && placesAvailability(places)
+  const places = useAvailability(type)
+  const status = placesAvailability(places)
   if (whyNot) return <ClosedCard offer={offer} isChosen={isChosen} />
   return (
     <li
@@ -50,29 +50,27 @@ export function TicketTypeCard({ inventory, offer, isChosen }: TicketTypeCardPro
           <span className="block truncate text-ink-faint text-meta">{notes(type)}</span>
         </span>
         {!isChosen && <Prices type={type} currency={inventory.event.currency} />}
-        {places && (
-          <span className="w-26 shrink-0 text-right">
-            {status === 'sold-out' ? (
-              <span className="block text-ink-soft text-panel">{counterText.standing['sold-out']}</span>
-            ) : (
-              <span className={classes('block text-figure', status === 'low' && 'text-warn')}>
-                {count(places.left)}
-              </span>
-            )}
-            <span className="block text-ink-faint text-meta">
-              {status === 'sold-out'
-                ? counterText.placesInAll(places.capacity)
-                : counterText.ofLeft(places.capacity)}
+        <span className="w-26 shrink-0 text-right">
+          {status === 'sold-out' ? (
+            <span className="block text-ink-soft text-panel">{counterText.standing['sold-out']}</span>
+          ) : (
+            <span className={classes('block text-figure', status === 'low' && 'text-warn')}>
+              {count(places.left)}
             </span>
-            <Meter
-              share={fullness(places)}
-              tone={status === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
-              className="mt-1"
-            />
+          )}
+          <span className="block text-ink-faint text-meta">
+            {status === 'sold-out'
+              ? counterText.placesInAll(places.capacity)
+              : counterText.ofLeft(places.capacity)}
           </span>
-        )}
+          <Meter
+            share={fullness(places)}
+            tone={status === 'low' ? 'warn' : isChosen ? 'accent' : 'calm'}
+            className="mt-1"
+          />
+        </span>
       </button>
-      {isChosen && <PriceSteppers inventory={inventory} offer={offer} left={places?.left ?? 0} />}
+      {isChosen && <PriceSteppers inventory={inventory} offer={offer} left={places.left} />}
     </li>
   )
 }

@@ -2,10 +2,11 @@ import type { ReactNode } from 'react'
 import type { UnmetPrice } from '#shared/events/price-terms'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useApprovalRequest, useBill, useCurrentBasket, useNotice, useTill } from '../../../sale/page-till'
+import { availabilityIn } from '../../../sale/rules/area-counts'
 import { eventAvailability } from '../../../sale/rules/availability'
 import type { Bill } from '../../../sale/rules/bill'
 import { unmetNotice } from '../../../sale/rules/notices'
-import { hasFreePlace, priceFor, priceKeyCount } from '../../../sale/rules/offers'
+import { priceFor, priceKeyCount } from '../../../sale/rules/offers'
 import type { PlaceId } from '../../../sale/rules/places'
 import { useEvent } from '../../../stores/events'
 import { type InventoryFacts, useInventory } from '../../../stores/inventory'
@@ -154,7 +155,7 @@ function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
   const keyName = at < priceKeyCount ? `F${at + 1}` : keyOf('morePrices')
   const event = useEvent(inventory.event.eventId)
   const isGone = useInventory(
-    state => state.status === 'shown' && chosen && !hasFreePlace(state.inventory, chosen.type),
+    state => state.status === 'shown' && chosen && availabilityIn(state.inventory, [chosen.type]).left === 0,
   )
   if (event && eventAvailability(event) === 'sold-out')
     return (

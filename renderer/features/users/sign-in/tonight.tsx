@@ -95,10 +95,10 @@ function EventRow({ event, when }: { event: SignInEvent; when: string }) {
   )
 }
 
-function placesText({ status, left, movedTo }: SignInEvent): string {
+function placesText({ status, left, access, movedTo }: SignInEvent): string {
   if (status === 'cancelled') return text.cancelled
   if (movedTo) return text.postponedTo(movedTo)
-  return status === 'on-sale' ? commonText.placesLeft(left) : text.notOnSale
+  return status === 'on-sale' ? commonText.placesLeft({ left, access }) : text.notOnSale
 }
 
 /** Shows whether this till can sell, which people want to know before they sign in. */

@@ -196,6 +196,7 @@ export const eventsText: Catalogue['eventsText'] = {
   sale: {
     title: 'Verkauf',
     left: 'Frei',
+    access: 'Barrierefrei',
     unpriced: 'Ohne Preis',
     soldCount: 'Verkauft',
     reserved: 'Reserviert',

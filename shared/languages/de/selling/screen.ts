@@ -8,7 +8,6 @@ export const counterText: Catalogue['counterText'] = {
   tickets,
   seats,
   left: commonText.placesLeft,
-  accessLeft: left => `Nur Rollstuhl: ${left}`,
   events: 'Veranstaltungen',
   searchEvents: 'Im Spielplan suchen',
   clearSearch: 'Suche leeren',

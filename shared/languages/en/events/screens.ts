@@ -209,6 +209,7 @@ export const eventsText = {
   sale: {
     title: 'Sales',
     left: 'Available',
+    access: 'Access seats',
     unpriced: 'Not priced',
     soldCount: 'Sold',
     reserved: 'Reserved',

@@ -8,7 +8,6 @@ export const counterText = {
   tickets,
   seats,
   left: commonText.placesLeft,
-  accessLeft: (left: number) => `Access only: ${left}`,
 
   // Events
   events: 'Events',

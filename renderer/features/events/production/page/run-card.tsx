@@ -101,8 +101,9 @@ function moveAmongDates(event: KeyboardEvent<HTMLElement>): void {
 /** Shows why a date is not on sale. */
 function StateTag({ date, now }: { date: ProductionDate; now: number }) {
   if (!date.isOpen && date.status !== 'cancelled') return <Tag tone="neutral">{text.over}</Tag>
-  const isSoldOut = date.sold >= date.capacity
   return (
-    (isSoldOut || saleStateOf(date, now) !== 'on-sale') && <SaleTag sale={date} {...{ now, isSoldOut }} />
+    (date.left === 0 || saleStateOf(date, now) !== 'on-sale') && (
+      <SaleTag sale={date} now={now} places={date} />
+    )
   )
 }

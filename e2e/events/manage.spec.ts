@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { editEvent } from '../drivers/edit-event'
 import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'
@@ -206,6 +207,23 @@ test('postponing an event also moves its doors-open time', async ({ till }) => {
   await expect(doors).toHaveAccessibleDescription('Doors open at 14:15')
   await manage.changes.getByRole('button', { name: 'Discard' }).click()
   await end(page)
+})
+
+test('an event whose times have seconds can be moved', inSoak, async ({ startTill }) => {
+  const till = await startTill({ demo: true, nodes: 1 })
+  const manage = await manager(till)
+  const { page } = manage
+  await manage.openEvent('Schubert After Dark')
+  const starts = page.getByLabel('Starts', { exact: true })
+  const before = await starts.inputValue()
+  const api = await editEvent(till, page)
+  const [start, salesUntil] = [`${inDays(60, '20:00')}:30Z`, `${inDays(60, '18:59')}:59Z`]
+  await api.event(event => ({ ...event, start, salesUntil, end: undefined, doors: undefined }))
+  await expect(starts).not.toHaveValue(before)
+  await starts.fill(inDays(61, '20:00'))
+  await manage.save()
+  await expect(manage.changes).toContainText('Saved')
+  await api.back()
 })
 
 test('row 7: when two people edit an event, both changes are kept, and the second is warned if they edited the same field', async ({

@@ -10,6 +10,7 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { DateTimeField } from '../../ui/date-time-field'
 import { shortDay, timeOfDay } from '../../ui/dates'
+import { exactEdit } from '../../ui/exact-edit'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { MoneyField } from '../../ui/money-field'
@@ -38,17 +39,20 @@ export interface VoucherFormProps {
 
 export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: VoucherFormProps) {
   const timeZone = useTimeZone()
-  const [seen] = useState(() => changed && voucherDraftOf(changed, timeZone, currency))
+  const [stored] = useState(changed)
+  const [seen] = useState(() => stored && voucherDraftOf(stored, timeZone, currency))
   const [tries] = useState(createTryIds)
   const { draft, problems, field, set, action, made, submit } = useForm({
     blank: () => seen ?? newVoucher(),
     problemsOf: typed => voucherProblems(typed, timeZone, currency, seen ? undefined : Date.now()),
     keptAs: seen ? undefined : 'new-voucher',
     async send(sent) {
+      const wanted = voucherFrom(sent, timeZone, currency)
       const voucher = {
         code: sent.code.trim(),
-        wanted: voucherFrom(sent, timeZone, currency),
-        ...(seen && { seen: voucherFrom(seen, timeZone, currency) }),
+        ...(stored && seen
+          ? exactEdit(stored, { seen: voucherFrom(seen, timeZone, currency), wanted })
+          : { wanted }),
       }
       await tries.send(terminal.codes.setVoucher, voucher).catch((failure: unknown) => {
         if (isRefusal(failure, 'EDITED_MEANWHILE')) onStale()

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Inventory } from '#shared/events/contract'
+import { detailsOf } from '#shared/events/event-details'
 import { copyOf, draftOf, type EventDraft, emptyDraft, type TicketDraft } from './draft'
 import { draftProblems, type SavedEventStatus } from './problems'
 import { areaFrom, detailsFrom, ticketFrom } from './reading'
@@ -103,6 +104,34 @@ describe('the event form', () => {
     expect(detailsFrom(seen, timeZone)).toMatchObject({ start: inventory.event.start, doors: null })
     expect(problemsOf(seen)).toEqual({})
   })
+
+  it.each([
+    ['start', '2026-07-03T21:00', '2026-07-03T20:00:00.000Z'],
+    ['end', '2026-07-03T23:30', '2026-07-03T22:30:00.000Z'],
+    ['doors', '45', '2026-07-03T18:45:00.000Z'],
+    ['salesFrom', '2026-07-02T10:00', '2026-07-02T09:00:00.000Z'],
+    ['salesUntil', '2026-07-03T19:00', '2026-07-03T18:00:00.000Z'],
+  ] as const)(
+    'sends the stored times with their seconds when %s is changed',
+    async (field, typed, instant) => {
+      const event = {
+        ...inventory.event,
+        start: '2026-07-03T19:30:15Z',
+        end: '2026-07-03T21:59:59.999Z',
+        salesFrom: '2026-06-01T09:00:01Z',
+        salesUntil: '2026-07-03T18:59:59Z',
+        ...(field !== 'start' && { doors: '2026-07-03T19:00:20Z' }),
+      }
+      const [stored, shown] = [detailsOf(event), draftOf({ ...inventory, event }, timeZone)]
+      const wanted = { ...shown, details: { ...shown.details, [field]: typed } }
+      const sent = await callsOf(async events => {
+        for (const step of stepsBetween('club', shown, wanted, timeZone, stored)) await step(events)
+      })
+      expect(sent).toEqual([
+        ['edit', { eventId: 'club', seen: stored, wanted: { ...stored, [field]: instant } }],
+      ])
+    },
+  )
 
   it('rejects times skipped by a daylight saving change, and duplicate names', () => {
     const twice = edited(({ details, areas, tickets }) => {

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { Inventory } from '#shared/events/contract'
+import { detailsOf } from '#shared/events/event-details'
 import type { EventChoices } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { countSlots, slotState } from '#shared/selling/occupancy'
@@ -114,7 +115,9 @@ function LiveEvent({
       notice={!isCancelled && <NewerPlanCallout {...{ event, choices }} />}
       aboutPlan={!isCancelled && <MoveLink {...{ event, choices }} />}
       made={new Set(inventory.ticketTypes.map(({ type }) => type))}
-      onDraft={wanted => edit({ seen: edited?.seen ?? now, wanted: withTimesMoved(wanted) })}
+      onDraft={wanted =>
+        edit({ seen: now, stored: detailsOf(event), ...edited, wanted: withTimesMoved(wanted) })
+      }
       onSend={() => void action.run(false)}
       locked={isCancelled}
       aside={

@@ -1,7 +1,8 @@
 import { typedMinor } from '#shared/base/money'
 import type { TerminalClient } from '#shared/contract/index'
 import type { Input } from '#shared/contract/service'
-import { slugOf } from '#shared/events/event-details'
+import { type EventDetails, slugOf } from '#shared/events/event-details'
+import { exactEdit } from '../../ui/exact-edit'
 import { typedCount } from '../../ui/number-field'
 import { type EventDraft, saysTheSame, type TicketDraft } from './draft'
 import { areaFrom, detailsFrom, priceFrom, ticketFrom } from './reading'
@@ -38,17 +39,21 @@ export async function makeEvent(
   return eventId
 }
 
-/** The steps from `seen` to `wanted`. An area is added before the ticket types that sell it, and removed after them. */
+/**
+ * The steps from `seen` to `wanted`. An area is added before the ticket types that sell it, and removed after them.
+ * @param stored the details that `seen` was filled from, if it was not typed
+ */
 export function stepsBetween(
   eventId: string,
   seen: EventDraft,
   wanted: EventDraft,
   timeZone: string,
+  stored?: EventDetails,
 ): EventEditStep[] {
   const steps: EventEditStep[] = []
   if (!saysTheSame(seen.details, wanted.details)) {
     const details = { seen: detailsFrom(seen, timeZone), wanted: detailsFrom(wanted, timeZone) }
-    steps.push(events => events.edit({ eventId, ...details }))
+    steps.push(events => events.edit({ eventId, ...exactEdit(stored ?? details.seen, details) }))
   }
   steps.push(...areaSteps(eventId, seen, wanted))
   const [gone, kept, added] = parted(seen.tickets, wanted.tickets, ({ type }) => type)

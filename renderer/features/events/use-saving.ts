@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { Event } from '#shared/events/event'
+import type { EventDetails } from '#shared/events/event-details'
 import type { Scheduled } from '#shared/events/make-events'
 import { productionOf } from '#shared/events/production-of'
 import { overlapsOf } from '#shared/events/schedule'
@@ -18,8 +19,8 @@ import { stepsBetween } from './steps'
 /** The feed delivers a change within milliseconds. This timeout ends the wait if another user edits the event concurrently. */
 const shownWithinMs = 1_000
 
-/** The event as it was when editing began, and the edited draft. */
-type EventDraftEdit = Record<'seen' | 'wanted', EventDraft>
+/** The event as it was when editing began, both as stored and as a draft, and the edited draft. */
+type EventDraftEdit = Record<'seen' | 'wanted', EventDraft> & { stored: EventDetails }
 const useUnsaved = unsavedDrafts<EventDraftEdit>(({ seen, wanted }) => !saysTheSame(seen, wanted))
 
 /** Tracks the edits in an event's form, and saves them to the event and to `others` in its production. */
@@ -74,7 +75,7 @@ export function useSaving(event: Event, others: readonly Scheduled[], onSaved: (
     const found = isAnswered ? [] : await overlapsAfter(edited)
     setOverlaps(found)
     if (found.length > 0) return
-    for (const step of stepsBetween(eventId, edited.seen, edited.wanted, timeZone))
+    for (const step of stepsBetween(eventId, edited.seen, edited.wanted, timeZone, edited.stored))
       await step(terminal.events)
     const skipped = await share(edited)
     await untilShown(eventId, edited.wanted, timeZone)

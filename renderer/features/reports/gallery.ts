@@ -4,6 +4,7 @@ import type { GalleryState } from '../../gallery/state'
 import { longTitle, refused } from '../../gallery/troubles'
 import { audienceStates } from './audience/gallery'
 import { overviewStates } from './overview/gallery'
+import { receivableStates } from './receivables/gallery'
 import { plusDays } from './rules/days'
 import { withRun } from './statement/gallery'
 
@@ -60,6 +61,7 @@ const reportStates = Object.entries(reports).map(([name, filter]): [string, Gall
 
 export const states: Record<string, GalleryState> = {
   ...audienceStates,
+  ...receivableStates,
   'reports/donors': {
     path: '/reports/donors',
     change: ({ reports }) =>

@@ -20,6 +20,7 @@ export const feature: Feature = {
         '/reports/weekdays': 'office/sales-and-prices',
         '/reports/hall-plan': 'office/sales-and-prices',
         '/reports/pace': 'office/sales-and-prices',
+        '/reports/receivables': 'office/receivables',
         '/reports/day': 'office/reconciliation',
         '/reports/bookings': 'office/accounting',
         '/reports/tax': 'office/accounting#get-the-figures-for-a-tax-return',

@@ -1,6 +1,8 @@
+import type { ComponentType } from 'react'
 import type { ReportName } from '#shared/reports/reports'
 import { reportsText, visitorsText } from '../../ui/text/later'
 import { listAddress } from './audience/list-address'
+import { receivablesSpec } from './receivables/spec'
 import type { ReportSelection } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 import type { ReportRow } from './rules/table'
@@ -23,6 +25,8 @@ export interface ReportPageSpec {
   /** The report that groups the dates by production. The page shows it first. */
   byProduction?: ReportName
   chart?: ChartPlan
+  /** Headline figures above the table. */
+  Totals?: ComponentType<{ rows: readonly ReportRow[]; currency: string }>
   /** The figures are not based on orders, so the chart uses the same links as the rows. */
   hasNoOrders?: true
   /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
@@ -128,6 +132,7 @@ export const reportPages = planned({
     leadsTo: { order: 'orderId' },
     none: reportsText.none.dueBack,
   },
+  receivables: receivablesSpec,
   corrections: {},
   'door-exceptions': {
     period: 'none',

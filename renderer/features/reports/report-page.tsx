@@ -83,6 +83,7 @@ export function ReportPage() {
       {spec.isCut && rows.at(-1)?.[0] === null && (
         <Callout tone="warn" title={reportsText.onlyLatest(rows.length - 1)} />
       )}
+      {spec.Totals && <spec.Totals rows={rows} currency={told.currency} />}
       {chart && rows.length > 1 && <ChartCard chart={chart} />}
     </TableFrame>
   )

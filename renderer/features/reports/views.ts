@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react'
-import { viewsText } from '../../ui/text/later'
+import { receivablesText, viewsText } from '../../ui/text/later'
 import { CustomersPage } from './audience/customers-page'
 import { BookingsPage } from './books/bookings-page'
 import { TaxPage } from './books/tax-page'
@@ -101,6 +101,7 @@ export const sidebar: Record<string, readonly ReportView[]> = {
     sales,
     single(page('orders')),
     single(page('donors')),
+    single({ path: 'receivables', text: receivablesText.page }),
   ],
   [groups.performances]: [occupancy, single(page('production'), ProductionPage), prices],
   [groups.audience]: [customers, single(page('first-visits')), attendance],

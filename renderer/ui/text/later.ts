@@ -56,6 +56,7 @@ export const {
   integrityCheckText,
   readinessText,
   reportPeriodText,
+  receivablesText,
   reportsText,
   rescueText,
   restoreText,

@@ -11,4 +11,12 @@ export const receivablesText: Catalogue['receivablesText'] = {
     daysOverdue: 'Die Zahl der Tage seit der Fälligkeit.',
     overdue: 'Der Betrag, dessen Fälligkeit verstrichen ist.',
   },
+  page: {
+    title: 'Offene Posten',
+    about: 'Wer Ihnen Geld schuldet, nach Fälligkeit geordnet. Ein Klick auf eine Zeile öffnet den Auftrag.',
+    words:
+      'unbezahlt schuldet überfällig Forderungen Debitoren Schuldner Rechnungen Reservierungen Vorverkaufsstellen',
+  },
+  none: { title: 'Keine offenen Posten', body: 'Hier erscheinen unbezahlte Rechnungen und Reservierungen.' },
+  ofAgencies: amount => `Enthält ${amount} von Vorverkaufsstellen, die vielleicht schon gezahlt haben.`,
 }

@@ -10,4 +10,11 @@ export const receivablesText = {
     daysOverdue: 'The number of days since the due date.',
     overdue: 'The amount whose due date has passed.',
   },
+  page: {
+    title: 'Receivables',
+    about: 'Who owes you money, most overdue first. Click a row to open its order.',
+    words: 'unpaid who owes owed overdue debtors debts outstanding open invoices reservations agencies',
+  },
+  none: { title: 'Nobody owes you money', body: 'Unpaid invoices and reservations will appear here.' },
+  ofAgencies: (amount: string) => `Includes ${amount} from agencies, which may already have paid you.`,
 }

@@ -3,6 +3,7 @@ import { answerOf } from '../../../../tools/testing/cli'
 import { stepOn } from '../../../../tools/testing/goods-venue'
 import type { Importing } from '../../../../tools/testing/importing'
 import { agency, holdQuota } from '../../../../tools/testing/quota'
+import { openPackage } from '../../../../tools/testing/season-venue'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 
 let venue: Importing
@@ -39,4 +40,13 @@ it('reports an agency’s balance and an imported reservation, and counts import
     { amount: 60_00, today: 0, later: 25_00, imported: 20_00, deposits: 15_00 },
   ])
   await agreesWithReportCheck()
+})
+
+it('counts only the share of a season ticket that is for performances still to come', async () => {
+  const { staff } = venue.foyer
+  const season = await openPackage(staff, 'season', ['next-1', 'next-2'])
+  await season.sell(season.requestOf(0))
+  expect((await venue.run('report', 'advance')).rows).toMatchObject([{ amount: 70_00 }])
+  await staff.events.cancel({ eventId: 'next-1' })
+  expect((await venue.run('report', 'advance')).rows).toMatchObject([{ amount: 35_00 }])
 })

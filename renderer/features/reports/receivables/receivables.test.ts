@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { findReports } from '../finder'
+import { shownIn } from '../rules/shown'
+
+it.each(['unpaid', 'owes', 'receivable', 'overdue', 'debtors'])(
+  'is the first report found for “%s”',
+  typed => {
+    expect(findReports(typed)[0]?.path).toBe('/reports/receivables')
+  },
+)
+
+it('opens a debt’s order, or the agencies’ statements', () => {
+  const { rowLink } = shownIn('receivables', {})
+  expect(rowLink?.(['a1', 'Hill School', 'invoice'])).toBe('/orders/a1')
+  expect(rowLink?.([null, 'Ticketline', 'agency-sales'])).toBe('/manage/import')
+})

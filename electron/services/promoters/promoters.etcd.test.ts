@@ -186,7 +186,7 @@ it('shows a promoter only public details of another promoter’s event, even whe
     status: 'on-sale',
   }
   const feed = await promoter.events.programme({})
-  const events = expect.arrayContaining([{ ...poster, left: 42 }])
+  const events = expect.arrayContaining([{ ...poster, left: 42, access: 0 }])
   expect((await feed.next()).value).toHaveProperty('value', { events })
 
   const wanted = [

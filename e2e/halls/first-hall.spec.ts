@@ -61,7 +61,7 @@ test(
 
     await page.getByRole('link', { name: 'Counter', exact: true }).click()
     await expect(page.getByRole('option', { name: /Late Reading.*80 left/ })).toBeVisible()
-    await page.getByRole('option', { name: /Hamlet.*310 left/ }).click()
+    await page.getByRole('option', { name: /Hamlet.*306 left \+ 4 access/ }).click()
     await expect(page.getByRole('region', { name: 'Hamlet' })).toBeVisible()
     await keys.press('F1', 'F1')
     // The aisle runs between seats 1 and 2, so adjacent seats have either two odd or two even numbers.
@@ -73,7 +73,7 @@ test(
     // A new venue requires an open shift to take cash.
     await expect(page.getByLabel('Float')).toBeFocused()
     await keys.press(...'100', 'Enter')
-    await expect(page.getByRole('option', { name: /Hamlet.*308 left/ })).toBeVisible()
+    await expect(page.getByRole('option', { name: /Hamlet.*304 left \+ 4 access/ })).toBeVisible()
   },
 )
 

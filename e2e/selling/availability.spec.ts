@@ -32,7 +32,7 @@ test('every screen counts access seats beside the available seats', inSoak, asyn
   })
 
   await test.step('the report', async () => {
-    await open('/reports/occupancy?event=gala')
+    await open('/reports/occupancy')
     const row = page.getByRole('row').filter({ hasText: 'Hamlet' })
     await expect(row.getByRole('cell').nth(-2)).toHaveText('4', { timeout: 30_000 })
     await expect(row.getByRole('cell').last()).toHaveText('3')

@@ -62,10 +62,12 @@ export const EventRow = memo(function EventRow({ eventId, isChosen, isActive, on
       <div className="min-w-0">
         <div className={classes('truncate text-label', isOver && 'text-ink-faint')}>{named(event.name)}</div>
         <div className="flex items-center gap-2 text-meta">
-          <span className="min-w-0 grow truncate text-ink-faint">{named(event.type)}</span>
+          <span className={classes('min-w-0 truncate text-ink-faint', event.access > 0 && 'narrow:hidden')}>
+            {named(event.type)}
+          </span>
           <span
             className={classes(
-              'min-w-14 shrink-0 whitespace-nowrap text-right',
+              'ml-auto min-w-14 max-w-full shrink-0 truncate text-right',
               status === 'low' ? 'font-semibold text-warn' : isOver ? 'text-ink-faint' : 'text-ink-soft',
             )}
           >

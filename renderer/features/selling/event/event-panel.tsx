@@ -93,7 +93,7 @@ function TicketTypes({ inventory }: { inventory: InventoryFacts }) {
     <>
       <div className="mx-auto flex h-11 w-full max-w-306 shrink-0 items-center justify-between px-4">
         <h2 className="text-ink-soft text-label">{counterText.ticketTypes}</h2>
-        <p className="flex items-center gap-1 text-ink-faint text-meta">
+        <p className="key-tip flex items-center gap-1 text-ink-faint text-meta">
           <Kbd>{counterText.keys.up}</Kbd>
           <Kbd>{counterText.keys.down}</Kbd>
           {counterText.chooseRow}

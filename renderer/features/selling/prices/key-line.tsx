@@ -224,9 +224,7 @@ function AllKeys() {
       className="flex items-center gap-1.5 rounded-key hover:text-ink"
       onClick={() => toggleOverlay('keys')}
     >
-      <span className="key-tip flex">
-        <Kbd>?</Kbd>
-      </span>
+      <Kbd>?</Kbd>
       {counterText.allKeys}
     </button>
   )

@@ -184,9 +184,10 @@ it('shows a promoter only public details of another promoter’s event, even whe
     location: expect.any(String),
     start: expect.any(String),
     status: 'on-sale',
+    access: 0,
   }
   const feed = await promoter.events.programme({})
-  const events = expect.arrayContaining([{ ...poster, left: 42, access: 0 }])
+  const events = expect.arrayContaining([{ ...poster, left: 42 }])
   expect((await feed.next()).value).toHaveProperty('value', { events })
 
   const wanted = [

@@ -109,7 +109,7 @@ function Marks({ periods }: Pick<HistoryCardProps, 'periods'>) {
               className={classes(
                 floatingLook,
                 'pointer-events-none absolute top-4 z-10 mx-2 w-max px-2.5 py-1.5 text-ink text-meta',
-                index < periods.length / 2 ? 'left-full' : 'right-full',
+                index < periods.length * 0.7 ? 'left-full' : 'right-full',
               )}
             >
               <p className="text-label">{clockTime(period.startMs, timeZone)}</p>

@@ -99,7 +99,7 @@ export const faults: Readonly<Record<string, InjectedBug>> = {
     edits: [
       {
         file: 'renderer/features/selling/tender/split-panel.tsx',
-        now: 'clearDigits()\n        onPay(paying.parts)',
+        now: 'clearDigits()\n      onPay(paying.parts)',
         was: 'onPay(paying.parts)',
       },
       {

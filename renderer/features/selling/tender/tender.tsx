@@ -5,6 +5,7 @@ import { useInventory } from '../../../stores/inventory'
 import { inCash } from '../../../stores/terminal'
 import { useSelling } from '../../../stores/use-selling'
 import { ConfirmPrompt } from '../../../ui/confirm-prompt'
+import { loadedBeside } from '../../../ui/loaded-later'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
 import { payCash } from '../acts'
@@ -16,11 +17,13 @@ import { payParts } from './acts'
 import { typedTender } from './cash'
 import { CashButton } from './cash-button'
 import { CashReceived } from './cash-received'
-import { CardPanel, InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
+import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
 import { dueMinor } from './split'
 import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
+
+const CardPanel = loadedBeside('CardPanel', () => import('./card-panel'))
 
 /** Until an event is chosen, the payment panel shows this currency's banknotes, so that its layout stays the same. */
 const fallbackCurrency = 'EUR'

@@ -43,7 +43,7 @@ export function FilterBar() {
     onDay: (value: string | undefined) => filterBy({ ...filter, [name]: value }),
   })
   return (
-    <fieldset className="grid shrink-0 grid-cols-[repeat(5,minmax(0,--spacing(56)))_auto] justify-start gap-3 border-line border-b bg-surface px-4 py-2">
+    <fieldset className="grid max-w-360 grid-cols-[5fr_6fr_4fr_4fr_4fr_auto] *:min-w-0 gap-3 px-4 py-2">
       <legend className="sr-only">{text.title}</legend>
       {choice(
         'status',
@@ -102,7 +102,7 @@ function DayFilter(props: {
       onValue={value => {
         const isDay = value === readDay(value, today)
         setInvalid(isDay ? '' : value)
-        onDay(isDay ? value : undefined)
+        if (isDay || day) onDay(isDay ? value : undefined)
       }}
       onKeyDown={({ key }) => setTyping(key !== 'Enter')}
       onBlur={() => setTyping(false)}

@@ -52,7 +52,9 @@ export function FindPage() {
             )}
         </p>
       </header>
-      <FilterBar />
+      <div className="shrink-0 border-line border-b bg-surface">
+        <FilterBar />
+      </div>
       {failure !== undefined && <Failure failure={failure} />}
       {isIncomplete && (
         <p className="shrink-0 border-line border-b bg-warn-soft px-4 py-2">{ordersText.incomplete}</p>

@@ -79,7 +79,11 @@ export function search(text: string, filter = useFinding.getState().filter): voi
   void ask(pauseMs)
 }
 
-export const filterBy = (filter: OrderFilter): void => search(useFinding.getState().text, filter)
+/** The first filter can take seconds in a large venue. The old rows are removed, so that nobody takes them for the result. */
+export function filterBy(filter: OrderFilter): void {
+  useFinding.setState({ found: blank.found })
+  search(useFinding.getState().text, filter)
+}
 
 export function showRecent(recent: Recent): void {
   useFinding.setState({ recent, isChosen: true, text: '', filter: {} })

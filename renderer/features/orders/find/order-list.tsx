@@ -56,7 +56,7 @@ export function OrderList({ rows, ref }: { rows: readonly OrderRow[]; ref: Ref<L
         <colgroup>
           <col className="w-30 narrow:w-27" />
           <col className="w-38 narrow:w-32.5" />
-          <col className="w-41 narrow:w-29" />
+          <col className="w-41 narrow:w-34" />
           <col />
           <col className="w-43 narrow:w-30" />
           <col className="w-39 narrow:hidden" />

@@ -43,7 +43,7 @@ export const ordersText = {
       void: 'Void',
     },
     clear: 'Clear filters',
-    noDay: 'Enter a date, such as 20 Nov.',
+    noDay: 'Enter a date like 20 Nov.',
     beforeFrom: 'This is before the first day.',
     nothing: 'No orders match these filters',
     nothingHint: 'Change or clear the filters to see more orders.',

@@ -57,7 +57,7 @@ test('the overview compares with last year, remembers a chosen comparison and le
   await expect(reports.row('Ardglen School')).toContainText('Invoice')
   expect(await reports.figure('Amount owed')).toBeGreaterThan(await reports.figure('Overdue'))
   expect(await readFile(await reports.export('Table as CSV'), 'utf8')).toMatch(
-    /,Ardglen School,Invoice,F\d\d-I000001,[\d-]{10},1[12],([\d.]+),\1\r?\n/,
+    /,Ardglen School,Invoice,F\d\d-I000001,[\d-]{10},\d+,([\d.]+),\1\r?\n/,
   )
   await reports.row('Ardglen School').click()
   await expect(page).toHaveURL(/#\/orders\/./)

@@ -134,7 +134,7 @@ export const tables: Catalogue['exportText']['tables'] = {
     exceptions: 'Ausnahmen',
     door: 'Tür',
     usher: 'Einlasskraft',
-    invoiceOrOrder: 'Rechnung oder Auftrag',
+    invoiceOrOrder: 'Belegnummer',
     dueDate: 'Fällig am',
     daysOverdue: 'Tage überfällig',
     overdue: 'Überfällig',

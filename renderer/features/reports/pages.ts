@@ -27,8 +27,6 @@ export interface ReportPageSpec {
   chart?: ChartPlan
   /** Headline figures above the table. */
   Totals?: ComponentType<{ rows: readonly ReportRow[]; currency: string }>
-  /** The figures are not based on orders, so the chart uses the same links as the rows. */
-  hasNoOrders?: true
   /** The default period; `none` for a report of the current state, regardless of when tickets were sold. */
   period?: NamedPeriod | 'none'
   /** The message for an empty report whose rows are not sales. */
@@ -109,7 +107,6 @@ export const reportPages = planned({
   'first-visits': {
     period: 'none',
     none: visitorsText.nobody,
-    hasNoOrders: true,
     chart: { as: 'bars', by: ['production', 'opened'], value: 'first', of: 'customers' },
     leadsTo: ([id], asked): string =>
       listAddress(

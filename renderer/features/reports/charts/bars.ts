@@ -15,7 +15,6 @@ export function barsOption({ points, text, most }: Points, look: ChartTheme, wid
   const nameWidth = Math.round(Math.min(width * mostForNames, (longest + 2) * letterWidth))
   const names = { type: 'category', inverse: true, ...hiddenAxis } as const
   const isPart = points.some(({ whole }) => whole !== undefined)
-  const isCompared = points.some(({ before }) => before !== undefined)
   return {
     grid: { left: nameWidth + gap, right: valueWidth + gap, top: 0, bottom: 0, outerBoundsMode: 'none' },
     xAxis: { type: 'value', show: false, min: ({ min }) => Math.min(0, min), ...(most && { max: most }) },
@@ -49,8 +48,8 @@ export function barsOption({ points, text, most }: Points, look: ChartTheme, wid
       {
         type: 'bar',
         data: points.map(({ value }) => value),
-        barMaxWidth: isCompared ? 13 : 16,
-        barGap: isPart ? '-100%' : '20%',
+        barMaxWidth: 16,
+        barGap: '-100%',
         barCategoryGap: '24%',
         itemStyle: { color: look.accent, borderRadius: 3 },
       },
@@ -63,16 +62,6 @@ export function barsOption({ points, text, most }: Points, look: ChartTheme, wid
               barGap: '-100%',
               z: 1,
               itemStyle: { color: look.line, borderRadius: 3 },
-            },
-          ]
-        : []),
-      ...(isCompared
-        ? [
-            {
-              type: 'bar' as const,
-              data: points.map(({ before }) => before ?? 0),
-              barMaxWidth: 5,
-              itemStyle: { color: look.before, borderRadius: 2 },
             },
           ]
         : []),

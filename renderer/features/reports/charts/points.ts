@@ -25,24 +25,19 @@ export interface ChartPoint {
 
 /** A chart's points, in row order unless its `plan` specifies otherwise. */
 export function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] {
-  const { name, plan, rows, before, told } = source
+  const { name, plan, rows, told } = source
   const by = plan.by.map(key => columnOf(name, key))
   const [first] = by
   if (plan.as !== 'bars' && first?.kind === 'day') return days(source, first, value)
   const labelOf = labelsOf(name, by, rows, told)
-  const earlier = before && new Map(before.map(row => [labelOf(row), Number(row[value.at])]))
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
   const shown = whole || plan.isRanked ? sortRows(rows, value, 'descending') : rows
-  return shown.map(row => {
-    const label = labelOf(row)
-    return {
-      label: marked(label, source.markOf?.(row)),
-      value: Number(row[value.at]),
-      ...(earlier && { before: earlier.get(label) ?? 0 }),
-      ...(whole && { whole: Number(row[whole.at]) }),
-      ...(source.hrefOf && { href: source.hrefOf(row) }),
-    }
-  })
+  return shown.map(row => ({
+    label: marked(labelOf(row), source.markOf?.(row)),
+    value: Number(row[value.at]),
+    ...(whole && { whole: Number(row[whole.at]) }),
+    ...(source.hrefOf && { href: source.hrefOf(row) }),
+  }))
 }
 
 /** A day without sales has no row, and is drawn as 0. */
@@ -62,8 +57,6 @@ export interface ChartSource {
   name: ReportName
   plan: ChartPlan
   rows: readonly ReportRow[]
-  /** The same report's rows for the period or event used for comparison. */
-  before?: readonly ReportRow[] | undefined
   /** Returns a label if a row is cancelled, closed or a draft. */
   markOf?(row: ReportRow): string | undefined
   /** The last day shown. */

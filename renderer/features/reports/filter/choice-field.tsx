@@ -58,7 +58,7 @@ export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceF
       limit={mostListed}
       autoHighlight
     >
-      <div title={chosen?.label} className={classes('relative', isShort ? 'w-52' : 'w-64')}>
+      <div title={chosen?.label} className={classes('relative narrow:w-48', isShort ? 'w-52' : 'w-72')}>
         <Combobox.Input
           ref={input}
           aria-label={label}

@@ -15,7 +15,7 @@ export const rowKindOf = ({ rows, productionId, eventId }: ReportSelection) =>
  */
 export function shownIn(view: PlainReport, selection: ReportSelection) {
   const { rows: _rows, ...asked } = selection
-  const { shows = view, byProduction, chart, leadsTo, period, hasNoOrders } = reportPages[view]
+  const { shows = view, byProduction, chart, leadsTo, period } = reportPages[view]
   const summed = rowKindOf(selection) === 'productions' && byProduction
   const name = summed || shows
   const ofDate = leadsTo && 'by' in leadsTo ? leadsTo.by : {}
@@ -31,6 +31,8 @@ export function shownIn(view: PlainReport, selection: ReportSelection) {
     name,
     plan: chart && summed ? { ...chart, by: chart.by.map(key => ofProduction[key] ?? key) } : chart,
     rowLink,
-    chartLink: hasNoOrders ? rowLink : leadOf(name, { leadsTo: { report: 'orders', by } }, ofOrders),
+    // A row with its own kind of link is not based on orders.
+    chartLink:
+      typeof leadsTo === 'function' ? rowLink : leadOf(name, { leadsTo: { report: 'orders', by } }, ofOrders),
   }
 }

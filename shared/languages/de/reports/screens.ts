@@ -67,7 +67,6 @@ export const reportsText: Catalogue['reportsText'] = {
     asItStands: filters.asItStands,
     narrowed: { ...filters.narrowed, clear: 'Wieder alle zeigen' },
   },
-  houseSoldNow: '„Auslastung“ ist der heutige Stand. Sie zählt auch Verkäufe vor und nach diesem Zeitraum.',
   onlyLatest: n =>
     `Nur die letzten ${count(n)} Aufträge stehen einzeln in Liste und Export. Wählen Sie für die übrigen weniger Tage.`,
 
@@ -100,7 +99,6 @@ export const reportsText: Catalogue['reportsText'] = {
     opens: 'Klicken für Details',
     table: figure => `Diagrammdaten: ${figure}`,
     notYet: 'noch nicht',
-    toOrders: 'Ein Klick ins Diagramm zeigt die Aufträge',
   },
   empty: {
     title: 'In diesem Zeitraum wurde nichts verkauft',

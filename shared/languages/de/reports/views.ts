@@ -65,7 +65,7 @@ export const viewsText: Catalogue['viewsText'] = {
     },
     'by-goods': {
       title: 'Verkäufe von Extras',
-      option: 'Artikel und Extras',
+      option: 'Artikel',
       about:
         'Alles außer Tickets, mit Steuer. Geschenkkarten und Anzahlungen sind Verbindlichkeiten, kein Erlös.',
       words: 'Waren Artikel Geschenkkarten Anzahlungen',

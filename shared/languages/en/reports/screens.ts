@@ -68,7 +68,6 @@ export const reportsText = {
     },
   },
 
-  houseSoldNow: '“Share sold” also counts tickets sold before and after this period.',
   onlyLatest: (n: number) =>
     `Only the latest ${count(n)} orders are listed and exported individually. Choose a shorter period to see the others.`,
 
@@ -104,7 +103,6 @@ export const reportsText = {
     opens: 'Click for details',
     table: (figure: string) => `Chart data: ${figure}`,
     notYet: 'not yet',
-    toOrders: 'Click the chart to see the orders',
   },
 
   empty: {

@@ -66,7 +66,7 @@ export const viewsText = {
     'by-hour': page({
       title: 'Sales by hour',
       option: 'Hour',
-      about: 'Sales and exchanges by weekday and hour, excluding refunds and imported sales.',
+      about: 'Sales and exchanges, excluding refunds and imported sales.',
       words: 'busy hours',
     }),
     'by-seller': page({
@@ -84,7 +84,7 @@ export const viewsText = {
     }),
     'by-goods': page({
       title: 'Sales of extras',
-      option: 'Merchandise and extras',
+      option: 'Merchandise',
       about:
         'Everything other than tickets, including tax. Gift cards and deposits are liabilities, not revenue.',
       words: 'merchandise gift cards deposits',

@@ -66,7 +66,7 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
   const overdue = totalOf(page, 'receivables', 'overdue')
   const look = 'relative justify-center px-4 py-2.5 print:shadow-none'
   return (
-    <div className="grid w-56 narrow:w-auto shrink-0 narrow:grid-cols-2 gap-2.5">
+    <div className="grid w-56 narrow:w-48 shrink-0 gap-2.5">
       <Card className={look}>
         <dl>
           <Figure
@@ -107,7 +107,7 @@ function Figure(props: { name: string; meaning: string | undefined; value: strin
       <dt className="relative z-1 w-fit text-ink-soft text-meta" title={props.meaning}>
         {props.name}
       </dt>
-      <dd className={classes('whitespace-nowrap', props.value.length > 11 ? 'text-title' : 'text-figure')}>
+      <dd className={classes('whitespace-nowrap', props.value.length > 11 ? 'text-title' : 'text-figure narrow:text-title')}>
         {props.value}
       </dd>
       <dd className="min-h-4 text-ink-soft text-meta">{props.children}</dd>

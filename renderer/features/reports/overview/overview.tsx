@@ -74,7 +74,7 @@ export function Overview() {
       <FailureCallout state={reading.state.status === 'failed' ? reading.state : upcoming.state} />
       {balances && (
         <Answer isOld={reading.isOld}>
-          <div className="flex shrink-0 narrow:flex-col gap-2.5">
+          <div className="flex shrink-0 gap-2.5">
             <SalesCard {...figures} />
             <Balances page={balances} asked={asked} />
           </div>

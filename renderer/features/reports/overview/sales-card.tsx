@@ -16,7 +16,7 @@ export function SalesCard(props: OverviewFigures) {
   const { chart, targetMinor = 0, missingOn } = running
   const isMissed = missingOn && Object.values(targets ?? {}).some(Boolean)
   return (
-    <Card className="min-w-0 grow basis-0 narrow:basis-auto gap-1 px-4 pt-3 pb-2 print:break-inside-avoid print:shadow-none">
+    <Card className="min-w-0 grow basis-0 gap-1 px-4 pt-3 pb-2 print:break-inside-avoid print:shadow-none">
       <SalesFigures {...{ now, earlier, told }} />
       <Chart data={chart} height={136} />
       <footer className="flex flex-wrap items-center justify-between gap-x-3">

@@ -62,7 +62,7 @@ export function UpcomingCard({ upcoming, told }: UpcomingProps) {
         <table className="w-full narrow:text-meta print:text-meta">
           <thead className="bg-sunken text-left text-ink-soft text-meta **:border-0 **:font-[550]">
             <tr>
-              {heading('event', classes(cell, 'w-[28%]'))}
+              {heading('event', classes(cell, 'w-1/4'))}
               {heading('starts', cell)}
               {heading('sold', figure)}
               {heading('gross', figure)}
@@ -110,7 +110,7 @@ function PerformanceRow({ row, upcoming, told }: UpcomingProps & { row: ReportRo
       </td>
       <td className={figure}>{textOf('gross')}</td>
       <td className={classes(figure, 'text-ink-soft')}>
-        {gap === undefined ? '–' : isBehind(row) ? <Tag tone="danger">{text.gap(gap)}</Tag> : text.gap(gap)}
+        {gap === undefined ? '–' : isBehind(row) ? <Tag tone="danger">{text.pointsBehind(-gap)}</Tag> : text.gap(gap)}
       </td>
       <td className={classes(cell, 'max-w-0 text-ink-soft')}>
         <span className="grid grid-cols-[auto_minmax(0,1fr)] items-center">

@@ -5,9 +5,9 @@ import { overviewText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { filterOf, ofWholeVenue, type ReportSelection } from '../rules/asked'
 import { type Baseline, comparisonOf } from '../rules/compare'
-import { type Days, daysOf, lengthOf, monthOf, plusDays, type ReportPeriod } from '../rules/days'
+import { type Days, daysOf, lengthOf, monthOf, type ReportPeriod } from '../rules/days'
 import { narrowedTo } from '../rules/narrowed'
-import { comparisonText, periodText } from '../rules/period-text'
+import { comparisonText, daysText } from '../rules/period-text'
 import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { runningTotal, stepsReportOf } from './running-total'
@@ -16,15 +16,10 @@ import { runningTarget } from './targets'
 export const usual = 'week'
 export type OverviewFigures = ReturnType<typeof useOverview>
 
-/**
- * The axis runs to the end of the current week or month, except that a Monday is shown by hour. For `everything`, it
- * starts at the first sale.
- */
+/** For the current month, the axis runs to the last day to show the target. For `everything`, it starts at the first sale. */
 function axisOf(period: ReportPeriod, today: string, firstSale = today): Days {
-  const days = daysOf(period, today)
   if (period === 'month') return monthOf(today)
-  if (period === 'week' && days.from < today) return { ...days, until: plusDays(days.from, 6) }
-  return period === 'everything' ? { from: firstSale, until: today } : days
+  return period === 'everything' ? { from: firstSale, until: today } : daysOf(period, today)
 }
 
 /** Loads the period's sales, the earlier sales that they are compared with, and the venue's balances. */
@@ -63,7 +58,7 @@ export function useOverview(asked: ReportSelection, baseline: Baseline) {
   }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeVenue, filter.until])
   const legend = before &&
     now && {
-      now: periodText(period, today),
+      now: daysText(filter),
       before: comparisonText(before, now.at, told.timeZone),
       target: running?.targetMinor === undefined ? undefined : overviewText.target.name,
     }

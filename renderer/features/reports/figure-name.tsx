@@ -26,8 +26,13 @@ export function Defined({ as: meaning, children }: { as: string | undefined; chi
 }
 
 /** A figure's name with its definition. No two figures share a name, so the name is enough to find it. */
-export function FigureName({ name }: { name: string }) {
-  const meaning = meaningOf(name)
+export function FigureName({
+  name,
+  meaning = meaningOf(name),
+}: {
+  name: string
+  meaning?: string | undefined
+}) {
   if (!meaning) return name
   return (
     <Defined as={meaning}>

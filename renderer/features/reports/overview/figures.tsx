@@ -2,13 +2,14 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { ReportPage } from '#shared/reports/contract'
-import { meaningOfColumn, type ReportName } from '#shared/reports/reports'
+import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { booksText, overviewText } from '../../../ui/text/later'
+import { FigureName } from '../figure-name'
 import { addressOf, type ReportSelection } from '../rules/asked'
 import { changeOf } from '../rules/compare'
-import { columnOf, sumOf } from '../rules/table'
+import { columnName, columnOf, sumOf } from '../rules/table'
 import { moneyText, shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 
@@ -36,12 +37,7 @@ export function SalesFigures({ now, earlier, told }: SalesFiguresProps) {
         const value = totalOf(now, 'overview', key)
         const before = earlier && totalOf(earlier, 'overview', key)
         return (
-          <Figure
-            key={key}
-            name={booksText.headings[column.heading]}
-            meaning={meaningOfColumn(column, booksText)}
-            value={textOf(value)}
-          >
+          <Figure key={key} name={columnName(column)} value={textOf(value)}>
             {before !== undefined && (
               <p>
                 {key !== 'refunds' && <Change share={changeOf(value, before)} />}{' '}
@@ -66,14 +62,10 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
   const overdue = totalOf(page, 'receivables', 'overdue')
   const look = 'relative justify-center px-4 py-2.5 print:shadow-none'
   return (
-    <div className="grid w-56 narrow:w-48 shrink-0 gap-2.5">
+    <div className="grid w-56 narrow:w-48 shrink-0 gap-3">
       <Card className={look}>
         <dl>
-          <Figure
-            name={booksText.headings.advance}
-            meaning={booksText.meanings.advance}
-            value={money(totalOf(page, 'advance', 'amount'))}
-          >
+          <Figure name={booksText.headings.advance} value={money(totalOf(page, 'advance', 'amount'))}>
             {text.advance}
           </Figure>
         </dl>
@@ -101,13 +93,18 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
   )
 }
 
-function Figure(props: { name: string; meaning: string | undefined; value: string; children: ReactNode }) {
+function Figure(props: { name: string; meaning?: string; value: string; children: ReactNode }) {
   return (
     <div>
-      <dt className="relative z-1 w-fit text-ink-soft text-meta" title={props.meaning}>
-        {props.name}
+      <dt className="relative z-1 w-fit text-ink-soft text-meta">
+        <FigureName name={props.name} meaning={props.meaning} />
       </dt>
-      <dd className={classes('whitespace-nowrap', props.value.length > 11 ? 'text-title' : 'text-figure narrow:text-title')}>
+      <dd
+        className={classes(
+          'whitespace-nowrap',
+          props.value.length > 11 ? 'text-title' : 'text-figure narrow:text-title',
+        )}
+      >
         {props.value}
       </dd>
       <dd className="min-h-4 text-ink-soft text-meta">{props.children}</dd>

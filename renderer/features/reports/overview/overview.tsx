@@ -1,16 +1,13 @@
-import { FailureCallout } from '../../../ui/failure-callout'
 import { Select } from '../../../ui/select'
-import { booksText, overviewText } from '../../../ui/text/later'
-import { Answer } from '../answer'
+import { overviewText, reportsText } from '../../../ui/text/later'
 import { ExportMenu } from '../export/export-menu'
 import { FilterBar } from '../filter/filter-bar'
 import { useChoices } from '../filter/use-choices'
-import { ReportHead } from '../report-head'
+import { ReportFrame } from '../report-frame'
 import { chosenIn } from '../rules/choices'
 import { baselines } from '../rules/compare'
 import { narrowedTo } from '../rules/narrowed'
 import { periodText } from '../rules/period-text'
-import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { useVenueMoment } from '../use-venue'
 import { Balances } from './figures'
@@ -19,7 +16,6 @@ import { UpcomingCard } from './upcoming-card'
 import { useOverview, usual } from './use-overview'
 import { useUpcoming } from './use-upcoming'
 
-const { question, about } = booksText.reports.overview
 /** The latest choice is remembered, so that a venue in its first year does not always open on an empty comparison. */
 const storageName = 'ticketcd.reports.baseline'
 
@@ -34,53 +30,59 @@ export function Overview() {
   const upcoming = useUpcoming(asked, today)
   const { reading, now, balances, told, legend } = figures
   const { label } = chosenIn(choices, asked)
-  const when = [label, asked.eventType, ...narrowedTo(asked), periodText(period, today)]
-    .filter(Boolean)
-    .join(' · ')
-  function refresh() {
+  const subject = (days: string) =>
+    [label, asked.eventType, ...narrowedTo(asked), days].filter(Boolean).join(' · ')
+  const state = reading.state.status === 'failed' ? reading.state : upcoming.state
+  function again(): undefined {
     reading.again()
     upcoming.again()
   }
   return (
-    <div className="flex h-full min-h-0 min-w-0 flex-col gap-2.5 overflow-y-auto p-4 print:block print:h-auto print:overflow-visible print:p-0">
-      <ReportHead title={question} about={about} when={when}>
-        <Stamp page={now} isWaiting={reading.isWaiting} onAgain={refresh} />
-        {now && !reading.isOld && upcoming.page && (
+    <ReportFrame
+      reading={{ ...reading, state, again }}
+      page={now}
+      when={subject(periodText(period, today))}
+      action={
+        upcoming.page && (
+          // The exported table does not depend on the period, and the exported chart has its dates in the legend.
           <ExportMenu
             page={upcoming.page}
             name="upcoming"
             pageName="overview"
-            days={figures.filter}
+            days={undefined}
+            when={subject(reportsText.filter.asItStands)}
             chart={figures.running?.chart}
             event={label}
-            {...{ when, legend, told }}
+            {...{ legend, told }}
           />
-        )}
-      </ReportHead>
-      <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
-        {period !== 'everything' && (
-          <Select
-            label={overviewText.comparison}
-            labelShown={false}
-            value={baseline}
-            options={baselines.map(value => ({ value, label: overviewText.baselines[value] }))}
-            onValue={against => {
-              localStorage.setItem(storageName, against)
-              ask({ ...asked, against })
-            }}
-          />
-        )}
-      </FilterBar>
-      <FailureCallout state={reading.state.status === 'failed' ? reading.state : upcoming.state} />
+        )
+      }
+      filter={
+        <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
+          {period !== 'everything' && (
+            <Select
+              label={overviewText.comparison}
+              labelShown={false}
+              value={baseline}
+              options={baselines.map(value => ({ value, label: overviewText.baselines[value] }))}
+              onValue={against => {
+                localStorage.setItem(storageName, against)
+                ask({ ...asked, against })
+              }}
+            />
+          )}
+        </FilterBar>
+      }
+    >
       {balances && (
-        <Answer isOld={reading.isOld}>
-          <div className="flex shrink-0 gap-2.5">
+        <>
+          <div className="flex shrink-0 gap-3">
             <SalesCard {...figures} />
             <Balances page={balances} asked={asked} />
           </div>
           {upcoming.page && <UpcomingCard {...{ upcoming, told }} />}
-        </Answer>
+        </>
       )}
-    </div>
+    </ReportFrame>
   )
 }

@@ -1,13 +1,13 @@
 import { Link } from 'wouter'
-import { meaningOfColumn } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
-import { booksText, overviewText } from '../../../ui/text/later'
+import { overviewText } from '../../../ui/text/later'
+import { FigureName } from '../figure-name'
 import { runOf } from '../production/runs'
 import { addressOf } from '../rules/asked'
-import { columnOf, type ReportRow } from '../rules/table'
+import { columnName, columnOf, type ReportRow } from '../rules/table'
 import { shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
 import { ComparisonPicker } from './comparison-picker'
@@ -37,14 +37,11 @@ export function UpcomingCard({ upcoming, told }: UpcomingProps) {
   const rows = rowsOf(upcoming.page, 'upcoming')
   const behind = rows.filter(isBehind).length
   const uncompared = rows.filter(row => gapOf(row) === undefined).length
-  const heading = (key: string, look: string) => {
-    const column = columnOf('upcoming', key)
-    return (
-      <th scope="col" title={meaningOfColumn(column, booksText)} className={look}>
-        {booksText.headings[column.heading]}
-      </th>
-    )
-  }
+  const heading = (key: string, look: string, meaning?: string) => (
+    <th scope="col" className={look}>
+      <FigureName name={columnName(columnOf('upcoming', key))} meaning={meaning} />
+    </th>
+  )
   return (
     <Card
       title={text.title}
@@ -66,9 +63,7 @@ export function UpcomingCard({ upcoming, told }: UpcomingProps) {
               {heading('starts', cell)}
               {heading('sold', figure)}
               {heading('gross', figure)}
-              <th scope="col" title={text.gapMeaning(behindFrom)} className={figure}>
-                {booksText.headings.gap}
-              </th>
+              {heading('gap', figure, text.gapMeaning(behindFrom))}
               {heading('against', classes(cell, 'w-[28%]'))}
             </tr>
           </thead>
@@ -110,7 +105,13 @@ function PerformanceRow({ row, upcoming, told }: UpcomingProps & { row: ReportRo
       </td>
       <td className={figure}>{textOf('gross')}</td>
       <td className={classes(figure, 'text-ink-soft')}>
-        {gap === undefined ? '–' : isBehind(row) ? <Tag tone="danger">{text.pointsBehind(-gap)}</Tag> : text.gap(gap)}
+        {gap === undefined ? (
+          '–'
+        ) : isBehind(row) ? (
+          <Tag tone="danger">{text.pointsBehind(-gap)}</Tag>
+        ) : (
+          text.gap(gap)
+        )}
       </td>
       <td className={classes(cell, 'max-w-0 text-ink-soft')}>
         <span className="grid grid-cols-[auto_minmax(0,1fr)] items-center">

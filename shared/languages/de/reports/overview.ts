@@ -43,7 +43,10 @@ export const overviewText: Catalogue['overviewText'] = {
     none: 'In den nächsten sechs Wochen gibt es keine Vorstellungen.',
     behind: performances => `${performances === 0 ? 'Keine' : count(performances)} im Rückstand`,
     uncompared: performances => `${count(performances)} ohne Vergleich`,
-    gap: points => (points === 0 ? 'Gleichauf' : `${points < 0 ? '−' : '+'}${Math.abs(points)} ${Math.abs(points) === 1 ? 'Punkt' : 'Punkte'}`),
+    gap: points =>
+      points === 0
+        ? 'Gleichauf'
+        : `${points < 0 ? '−' : '+'}${Math.abs(points)} ${Math.abs(points) === 1 ? 'Punkt' : 'Punkte'}`,
     pointsBehind: points => `${points} Punkte zurück`,
     gapMeaning: points =>
       `Die Auslastung abzüglich der Auslastung, die die entsprechende Vorstellung der früheren Produktion gleich viele Tage vorher hatte. Ab ${points} Prozentpunkten wird ein Rückstand markiert.`,

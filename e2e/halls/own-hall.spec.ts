@@ -1,8 +1,8 @@
 import type { PlanSeat } from '#shared/halls/plan'
 import { gridPlan } from '#shared/testing/grid-plan'
 import { allowOwnHalls, sellOwnHall } from '../../electron/tools/testing/own-hall'
-import { startTerminal } from '../../electron/tools/testing/terminal'
-import { tillsClock } from '../drivers/clock'
+import { newSale, startTerminal } from '../../electron/tools/testing/terminal'
+import { tillsClock, tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
@@ -75,6 +75,22 @@ test(
       await expect.poll(() => counter.placesLeft()).toBe(51)
       await counter.clickSeat('8')
       await expect(notice).toContainText('Row 1, seat 8 uses the same space')
+      await counter.empty()
+    })
+
+    await test.step('an expired reservation says whose it is before its seat is sold to someone else', async () => {
+      const sale = newSale()
+      const seat = { eventId: 'gala', areaId: 's1', slot: 4, ticketType: 'seats', priceType: 'adult' }
+      await office.selling.hold(office.seller, { ...sale, wanted: [{ pick: 'slot', ...seat }] })
+      const until = new Date(tillsNow() + 3_000).toISOString()
+      await office.selling.reserve(office.seller, { ...sale, until, customerName: 'Mr Late' })
+      // The counter asks for expired reservations every 15 seconds.
+      await expect(counter.seat('5')).toHaveAccessibleName(/Reservation expired/, { timeout: 45_000 })
+      await counter.clickSeat('5')
+      await expect(counter.seatCard('5')).toContainText('Mr Late')
+      await expect(basket).toContainText('The basket is empty')
+      await counter.seatCard('5').getByRole('button', { name: 'Release and add to basket' }).click()
+      await expect(basket).toContainText('Row 1, seat 5')
       await counter.empty()
     })
 

@@ -42,6 +42,8 @@ test('a manager holds seats and creates a guest list, and a cashier sells a held
   await test.step('one more key adds it to the basket, and it goes back on hold when the basket is abandoned', async () => {
     await cashier.clickSeat('1')
     await expect(cashier.notice).toContainText('Add to basket')
+    await expect(cashier.seatCard('1')).toContainText('Held by the venue')
+    await expect(cashier.seatCard('1').getByRole('link')).toHaveAttribute('href', /tonight\/gala\/holds$/)
     await cashier.page.keyboard.press('Enter')
     await cashier.expectTotal('€20.00')
     await cashier.empty()

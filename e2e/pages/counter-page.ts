@@ -72,6 +72,11 @@ export class CounterPage {
     return this.page.getByRole('option', { name: new RegExp(`seat ${label}\\b`) })
   }
 
+  /** The card that says who has a seat. */
+  seatCard(label: string): Locator {
+    return this.page.getByRole('region', { name: new RegExp(`seat ${label}$`) })
+  }
+
   /** The numbers of the available seats in the focused row, from one side to the other. */
   async freeSeats(): Promise<number[]> {
     const names = await this.page

@@ -1,42 +1,33 @@
+import type { CSSProperties } from 'react'
 import type { SeatPlan } from '../seat-plan/plan'
-import { classes } from '../ui/classes'
 import { type Camera, type Size, toScreen } from './camera'
 import type { SeatWords } from './seat-words'
 
-/** The tooltip's minimum distance from the sides of the map, in CSS pixels. */
-const sideRoom = 120
-/** A seat closer than this to the top has no room for a tooltip above it. */
-const topRoom = 80
-
-/** The tooltip of the hovered seat. Screen readers get the same text from the seat's option. */
-export function SeatTip({
-  plan,
-  camera,
-  size,
-  index,
-  words,
-}: {
+/** A seat on a map of this size. */
+interface SeatInView {
   plan: SeatPlan
   camera: Camera
   size: Size
   index: number
-  words: SeatWords
-}) {
+}
+
+/** Positions a box above a seat, or below it if there is less than `height` pixels of room, but always inside the map. */
+export function besideSeat({ plan, camera, size, index }: SeatInView, height: number): CSSProperties {
   const { x, y } = toScreen(camera, plan.x[index] ?? 0, plan.y[index] ?? 0)
-  const isBelow = y < topRoom
   const gap = plan.pitch * camera.scale * 0.5 + 8
+  const top = y < Math.min(height, size.height / 2) ? `${y + gap}px` : `${y - gap}px - 100%`
+  const within = (at: string, length: number) => `round(clamp(4px, ${at}, ${length - 4}px - 100%), 1px)`
+  const translate = `${within(`${x}px - 50%`, size.width)} ${within(top, size.height)}`
+  return { position: 'absolute', top: 0, left: 0, translate }
+}
+
+/** The tooltip of the hovered seat. Screen readers get the same text from the seat's option. */
+export function SeatTip({ words, ...seat }: SeatInView & { words: SeatWords }) {
   return (
     <div
       aria-hidden
-      className={classes(
-        'pointer-events-none absolute z-1 whitespace-nowrap rounded-control bg-surface px-2.5 py-1.5 text-ink-soft text-meta shadow-floating',
-        '-translate-x-1/2',
-        !isBelow && '-translate-y-full',
-      )}
-      style={{
-        left: Math.min(size.width - sideRoom, Math.max(sideRoom, x)),
-        top: isBelow ? y + gap : y - gap,
-      }}
+      className="pointer-events-none z-1 whitespace-nowrap rounded-control bg-surface px-2.5 py-1.5 text-ink-soft text-meta shadow-floating"
+      style={besideSeat(seat, 80)}
     >
       <strong className="block font-semibold text-ink">{words.title}</strong>
       <StateWords words={words} />

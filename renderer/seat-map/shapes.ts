@@ -4,6 +4,11 @@ import { type CanvasContext, isPlain, pitchOf, type Scene } from './scene'
 
 /** A seat number is squeezed to fit if it is at most this many times as wide as the available space. */
 const widestSqueeze = 1.4
+/** The width of a digit, relative to the font size. Measuring every number would be slow. */
+const digitWidth = 0.6
+const smallestDigitPx = 9
+/** The space between a number and the edge of its seat, in pitches. */
+const numberMargin = 0.06
 /** The corner radius, as a fraction of the seat's width. */
 const roundness = 0.28
 
@@ -163,37 +168,59 @@ export function clockHands(
   ink(ctx, { line, width: 1.4 })
 }
 
+/** Fills the lower right half of each seat. */
+export function corner(
+  ctx: CanvasContext,
+  scene: Scene,
+  seats: readonly number[],
+  half: number,
+  fill: string,
+) {
+  shape(ctx, scene, seats, pitch => {
+    const own = half * pitch
+    ctx.moveTo(own, -own)
+    ctx.lineTo(own, own)
+    ctx.lineTo(-own, own)
+  })
+  ink(ctx, { fill })
+}
+
+/** Draws each seat's number inside its outline. Longer numbers get smaller digits. @param half half a seat's width */
 export function numbers(
   ctx: CanvasContext,
   scene: Scene,
   seats: readonly number[],
+  half: number,
   colour: string | undefined,
 ) {
-  words(ctx, scene, seats, index => labelOf(scene.plan, index), colour)
+  const numberOf = (index: number) => labelOf(scene.plan, index)
+  const room = (half - numberMargin) * 2 * pitchOf(scene)
+  for (const digits of new Set(seats.map(index => numberOf(index).length))) {
+    const own = seats.filter(index => numberOf(index).length === digits)
+    words(ctx, scene, own, numberOf, colour, { room, digits })
+  }
 }
 
+/** Centres a text on each seat. `room` is its greatest width in CSS pixels, and `digits` is its length. */
 export function words(
   ctx: CanvasContext,
   scene: Scene,
   seats: readonly number[],
   textOf: (index: number) => string,
   colour: string | undefined,
+  { room, digits } = { room: pitchOf(scene) * 0.82, digits: 1 },
 ) {
   const { plan, camera, palette } = scene
-  const pitch = pitchOf(scene)
-  // Ten-pixel text is still legible. A long number is squeezed a little or left out, but the basket still shows it.
-  const height = Math.min(15, Math.max(10, pitch * 0.5))
-  const room = pitch * 0.82
-  const isSmall = pitch < 20
+  const fitting = room / (digits * digitWidth)
+  const height = Math.min(15, Math.max(10, pitchOf(scene) * 0.5), Math.max(smallestDigitPx, fitting))
+  // A number that is still too long is squeezed a little or left out, but the tooltip and the basket show it.
+  if (height > fitting * widestSqueeze) return
   ctx.font = `650 ${height}px ${palette.font}`
   ctx.fillStyle = colour ?? palette.ink
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   for (const index of seats) {
-    const text = textOf(index)
-    // Measuring is slow, so skip it if the seat is large and the number has at most three digits, which always fit.
-    if ((text.length > 3 || isSmall) && ctx.measureText(text).width > room * widestSqueeze) continue
     const { x, y } = toScreen(camera, plan.x[index] ?? 0, plan.y[index] ?? 0)
-    ctx.fillText(text, x, y + height * 0.06, room)
+    ctx.fillText(textOf(index), x, y + height * 0.06, room)
   }
 }

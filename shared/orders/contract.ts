@@ -11,6 +11,7 @@ import type { StepName } from '../users/approvals'
 import { approval } from '../users/approvals-contract'
 import { findOrders, foundOrders, orderView, performance, whichOrder } from './find-orders'
 import { order } from './order'
+import { seatOrder } from './seat-order'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)
@@ -52,6 +53,10 @@ export const ordersContract = {
   find: reads('cashier').input(findOrders).output(foundOrders),
   /** The performances that orders can be filtered by, including past ones, earliest first. */
   performances: reads('cashier').output(z.looseObject({ performances: z.array(performance) })),
+  /** The order that has bought or reserved a place, if any. */
+  ofSeat: reads('cashier')
+    .input(place)
+    .output(z.looseObject({ order: seatOrder.optional() })),
   /** A live view of one order with the data for its page. Every change, from any till, sends a snapshot. */
   view: reads('cashier').input(whichOrder).output(feedOf(orderView, orderView)).errors(refusing('NOT_FOUND')),
 

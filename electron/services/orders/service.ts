@@ -1,9 +1,12 @@
 import type { BuyerName, FindOrders, FoundOrders, OrderView } from '#shared/orders/find-orders'
+import type { Place } from '#shared/orders/order'
+import type { SeatOrder } from '#shared/orders/seat-order'
 import type { FeedItem } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
 import { performancesIn } from './filtered'
 import { type BuyerDirectory, createOrderSearch } from './find'
 import { type EventParty, readParties } from './of-event'
+import { orderOfSeat } from './of-seat'
 import { createOrderIndex, type OrderIndex } from './order-index'
 import { createOrderViews } from './view'
 
@@ -16,6 +19,8 @@ export interface Orders {
   index: OrderIndex
   /** Preloads the names that `find` searches, so that the first name search does not have to wait. */
   loadNames(): void
+  /** The order that has bought or reserved a place, if any. */
+  ofSeat(place: Place): Promise<SeatOrder | undefined>
   /** A live feed of one order. @throws Refusal `NOT_FOUND` */
   follow(orderId: string, signal: AbortSignal | undefined): AsyncIterable<FeedItem<OrderView, OrderView>>
   /** All parties with a place at the event, or only those of these orders, in alphabetical order. */
@@ -42,6 +47,7 @@ export function createOrders(terminal: Omit<TerminalParts, 'auditLog'>): Orders 
     performances: () => performancesIn(terminal.replica.state),
     index,
     close: index.close,
+    ofSeat: place => orderOfSeat(options, place),
     follow: createOrderViews(options).follow,
     partiesAt: (eventId, orderIds) => readParties(options, eventId, orderIds),
     buyerNamed: async username => (await buyers.named([username])).get(username),

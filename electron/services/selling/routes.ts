@@ -86,6 +86,7 @@ export function sellingRoutes(
         return found
       },
       performances: async () => ({ performances: orders.performances() }),
+      ofSeat: async place => ({ order: await orders.ofSeat(place) }),
       async *view({ orderId }, signal) {
         yield* orders.follow(orderId, signal)
       },

@@ -1,6 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
+import type { SeatOrder } from '#shared/orders/seat-order'
+import { type SlotState, slotState } from '#shared/selling/occupancy'
 import type { GalleryState } from '../../gallery/state'
-import { arabicTitle, longNames, longTitle, loseQuorum, rightToLeft } from '../../gallery/troubles'
+import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
 
 const standing = { path: '/counter/:standing', role: 'cashier' } as const
 const seated = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
@@ -37,6 +39,17 @@ const givesBack: Omit<GalleryState, 'shows'> = {
   },
 }
 
+/** Opens the card of the seat in the middle of the plan, after giving the sold seats the state `state`. */
+const seatCard = (state: SlotState, more: Partial<SeatOrder> = {}): Omit<GalleryState, 'shows'> => ({
+  ...seated,
+  keys: ['ArrowDown', 'Enter'],
+  change: ({ seated, answers }) => {
+    for (const area of seated.value.areas) area.states = area.states.replaceAll(slotState.sold, state)
+    const order = { ...answers['orders.find'].rows[0], priceName: 'Adult', ...more }
+    Object.assign(answers, { 'orders.ofSeat': { order } })
+  },
+})
+
 export const states: Record<string, GalleryState> = {
   'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
   'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
@@ -51,6 +64,27 @@ export const states: Record<string, GalleryState> = {
     change: ({ standing }) =>
       Object.assign(standing.value.event, { start: '2023-03-03T19:30:00.000Z', end: undefined }),
     shows: ({ counterText }) => counterText.begun.on('|').split('|')[0] ?? '',
+  },
+  'counter/sold-seat': { ...seatCard(slotState.sold), shows: ({ seatCardText }) => seatCardText.openOrder },
+  'counter/reserved-seat': {
+    ...seatCard(slotState.reserved, {
+      customerName: 'Maeve Okafor',
+      toPayMinor: 76_00,
+      expiresAt: '2026-03-12T19:00:00.000Z',
+    }),
+    shows: ({ seatCardText }) => seatCardText.openOrder,
+  },
+  'counter/seat-without-order': {
+    ...seated,
+    keys: ['ArrowDown', 'Enter'],
+    answers: { 'orders.ofSeat': {} },
+    shows: ({ seatCardText }) => seatCardText.noOrder,
+  },
+  'counter/seat-failing': {
+    ...seated,
+    keys: ['ArrowDown', 'Enter'],
+    answers: { 'orders.ofSeat': refused },
+    shows: ({ refusalText }) => refusalText.NO_QUORUM({}).what,
   },
   'counter/tender': { ...standing, keys: hundredForTwo, shows: ({ counterText }) => counterText.received },
   'counter/change': {

@@ -32,8 +32,8 @@ function boardOf(...views: readonly OccupancyView[]) {
 
 describe('seat appearance', () => {
   it('reflects the state of each place', () => {
-    const { free, other, gone, blocked } = look
-    expect([...boardOf(view()).looks]).toEqual([free, other, gone, gone, blocked, free, free, free])
+    const { free, other, gone, reserved, blocked } = look
+    expect([...boardOf(view()).looks]).toEqual([free, other, gone, reserved, blocked, free, free, free])
   })
 
   it('overlays ours, asked and unknown on the inventory’s state', () => {

@@ -2,7 +2,19 @@ import { ruleOf } from '#shared/house-seats/rules'
 import { seatKinds } from '../../seat-plan/plan'
 import { type Palette, zoneColourCount } from '../palette'
 import { type CanvasContext, isPlain, pitchOf, type Scene, type SeatDrawing } from '../scene'
-import { circle, clockHands, cross, disc, dot, type Ink, numbers, slash, square, words } from '../shapes'
+import {
+  circle,
+  clockHands,
+  corner,
+  cross,
+  disc,
+  dot,
+  type Ink,
+  numbers,
+  slash,
+  square,
+  words,
+} from '../shapes'
 import { type Board, blockOf } from './board'
 import { litBy } from './filter'
 import { look, type SeatAppearance } from './looks'
@@ -13,6 +25,7 @@ const halfOf: Record<SeatAppearance, number> = {
   [look.free]: 0.38,
   [look.notOnSale]: 0.36,
   [look.gone]: 0.31,
+  [look.reserved]: 0.36,
   [look.overdue]: 0.36,
   [look.blocked]: 0.4,
   [look.other]: 0.39,
@@ -23,7 +36,7 @@ const halfOf: Record<SeatAppearance, number> = {
 }
 /** The most prominent looks are drawn last, on top of their neighbours. */
 const drawingOrder: readonly SeatAppearance[] = [
-  ...[look.gone, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
+  ...[look.gone, look.reserved, look.overdue, look.notOnSale, look.blocked, look.free, look.other],
   ...[look.returning, look.asked, look.unknown, look.ours],
 ]
 /** Each look's index in `drawingOrder`. */
@@ -117,6 +130,8 @@ function inkOf(seatLook: SeatAppearance, palette: Palette, colour: number): Ink 
       return { fill: palette.zones[colour]?.fill, line: palette.zones[colour]?.line }
     case look.gone:
       return { fill: palette.sold }
+    case look.reserved:
+      return { fill: palette.sold, line: palette.inkFaint, farOut: palette.inkFaint }
     case look.overdue:
       return { fill: palette.sold, line: palette.ink }
     case look.notOnSale:
@@ -154,11 +169,12 @@ function drawMarks(
     if (pitchOf(scene) >= numbersFromPitch) {
       const marked = [wheelchair, companion, restrictedView]
       const others = seats.filter(index => !marked.includes(plan.kind[index] ?? -1))
-      numbers(ctx, scene, others, on)
+      numbers(ctx, scene, others, halfOf[seatLook], on)
     }
   } else if (seatLook === look.overdue) clockHands(ctx, scene, seats, 0.22, palette.ink)
+  else if (seatLook === look.reserved) corner(ctx, scene, seats, 0.26, palette.inkFaint)
   else if (seatLook === look.other) dot(ctx, scene, seats, 0.11, palette.other.ring)
   else if (seatLook === look.unknown) words(ctx, scene, seats, () => '?', palette.danger)
   else if (seatLook === look.ours && pitchOf(scene) >= ownNumbersFromPitch)
-    numbers(ctx, scene, seats, palette.ours.on)
+    numbers(ctx, scene, seats, halfOf[seatLook], palette.ours.on)
 }

@@ -10,7 +10,7 @@ export const markedKindsIn = (plan: SeatPlan): MarkedKind[] =>
   markedKinds.filter(kind => plan.kind.includes(seatKinds.indexOf(kind)))
 
 /** What the legend can highlight besides the price zones. */
-export type LegendEntry = 'unknown' | 'ours' | 'asked' | 'other' | 'blocked' | 'overdue' | 'gone' | MarkedKind
+export type LegendEntry = Exclude<keyof typeof look, 'free' | 'notOnSale' | 'returning'> | MarkedKind
 export type MapFilter = { by: 'zones'; zones: readonly string[] } | { by: 'entry'; entry: LegendEntry }
 
 /** The map's current highlight. Other seats are dimmed but can still be sold. */
@@ -31,16 +31,6 @@ export function isSame(a: MapFilter | undefined, b: MapFilter): boolean {
   return a?.by === 'zones' && b.by === 'zones' && a.zones.join('\n') === b.zones.join('\n')
 }
 
-const looksOfEntry: Partial<Record<LegendEntry, readonly number[]>> = {
-  unknown: [look.unknown],
-  ours: [look.ours],
-  asked: [look.asked],
-  other: [look.other],
-  blocked: [look.blocked],
-  overdue: [look.overdue],
-  gone: [look.gone],
-}
-
 /** Returns a predicate for the seats that are not dimmed. */
 export function litBy(
   filter: MapFilter | undefined,
@@ -52,7 +42,7 @@ export function litBy(
     const zones = plan.zones.map(zone => filter.zones.includes(zone))
     return index => zones[plan.zone[index] ?? -1] ?? false
   }
-  const own = looksOfEntry[filter.entry]
-  if (!own) return index => seatKinds[plan.kind[index] ?? -1] === filter.entry
-  return index => own.includes(looks[index] ?? -1)
+  const own = (look as Partial<Record<LegendEntry, number>>)[filter.entry]
+  if (own === undefined) return index => seatKinds[plan.kind[index] ?? -1] === filter.entry
+  return index => looks[index] === own
 }

@@ -12,7 +12,7 @@ export const look = {
   /** Held by another till, or by another window of this one. */
   other: 3,
   blocked: 4,
-  /** Sold or reserved. */
+  /** Sold, or in an unknown state. */
   gone: 5,
   /** Part of a sale whose response was lost. */
   unknown: 6,
@@ -22,8 +22,19 @@ export const look = {
   overdue: 8,
   /** The customer's current seat, which is being exchanged for another. */
   returning: 9,
+  /** In an order that has not been paid yet. */
+  reserved: 10,
 } as const
 export type SeatAppearance = (typeof look)[keyof typeof look]
+
+const inOrder: readonly (number | undefined)[] = [look.gone, look.reserved, look.overdue]
+
+/** Whether a seat with this look belongs to an order. */
+export const isInOrder = (seatLook: number | undefined): boolean => inOrder.includes(seatLook)
+
+/** Whether an order, another basket or the venue has a seat with this look. */
+export const isSomeoneElses = (seatLook: number | undefined): boolean =>
+  isInOrder(seatLook) || seatLook === look.other || seatLook === look.blocked
 
 /** The states and holders of one area's slots. */
 export type AreaView = Pick<InventoryArea, 'area' | 'states' | 'holders' | 'blocks'>
@@ -54,6 +65,7 @@ lookOfCode[slotState.free.charCodeAt(0)] = look.free
 lookOfCode[slotState.spare.charCodeAt(0)] = look.free
 lookOfCode[slotState.ended.charCodeAt(0)] = look.notOnSale
 lookOfCode[slotState.held.charCodeAt(0)] = look.other
+lookOfCode[slotState.reserved.charCodeAt(0)] = look.reserved
 lookOfCode[slotState.blocked.charCodeAt(0)] = look.blocked
 
 /** A seat's look, given the character code of its slot's state. */

@@ -42,6 +42,7 @@ type ServedOtherwise =
   | 'get'
   | 'find'
   | 'performances'
+  | 'ofSeat'
   | 'view'
   | 'releaseReservation'
   | 'splitReservation'

@@ -2,16 +2,19 @@ import { useCallback, useMemo } from 'react'
 import { useTill } from '../../../sale/page-till'
 import { gridIndexOf } from '../../../seat-map/grid-index'
 import { createBoard } from '../../../seat-map/occupancy/board'
-import { look } from '../../../seat-map/occupancy/looks'
+import { isSomeoneElses, look } from '../../../seat-map/occupancy/looks'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
 import { type InventoryFacts, useSeatPlan } from '../../../stores/inventory'
 import { useTerminal } from '../../../stores/terminal'
+import { loadedBeside } from '../../../ui/loaded-later'
+import { answersQuestion } from '../../../ui/one-press'
 import { canChange, toggleSeat } from '../acts'
 import { useChoice } from '../choice'
 import { behindKeys } from '../keys/in-turn'
 import { askAboutBlocked } from '../seat-map/blocked-seats'
 import type { ChosenSeats } from '../seat-map/choosing'
+import { currentSeats } from '../seat-map/current-map'
 import { describeSeat } from '../seat-map/describe'
 import { endInWords } from '../seat-map/hold-end'
 import { SeatMap } from '../seat-map/seat-map'
@@ -19,6 +22,8 @@ import { takeSeats } from '../seat-map/take-seats'
 import { useLiveBoard } from './live-board'
 import { OfferChips } from './offer-chips'
 import { seatOffersOf } from './seat-offers'
+
+const SeatCard = loadedBeside('SeatCard', () => import('../seat-map/seat-card'))
 
 /** This component does not read seat states, so a seat change redraws only that seat and its counts. */
 export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
@@ -51,13 +56,19 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
       ),
     [board, offers, zones, event.currency, event.start, terminalId],
   )
-  const toggle = (index: number) => {
-    const place = { eventId: event.eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 }
-    const zone = plan.zones[plan.zone[index] ?? 0] ?? ''
-    behindKeys(() => {
-      if (board.looks[index] !== look.blocked) toggleSeat(place, zone)
-      else if (canChange()) askAboutBlocked(event.eventId, { board, describe }, [index])
-    })
+  const placeOf = (index: number) => ({
+    eventId: event.eventId,
+    areaId: areaOf(plan, index).areaId,
+    slot: plan.slot[index] ?? 0,
+  })
+  const toggle = (index: number) => toggleSeat(placeOf(index), plan.zones[plan.zone[index] ?? 0] ?? '')
+  const choose = (index: number) => {
+    const seatLook = board.looks[index]
+    if (!isSomeoneElses(seatLook)) return toggle(index)
+    // A double press of Enter must not leave the counter for the order.
+    answersQuestion()
+    currentSeats()?.showCard(index)
+    if (seatLook === look.blocked && canChange()) askAboutBlocked(event.eventId, { board, describe }, [index])
   }
   return (
     <>
@@ -70,7 +81,15 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
         board={board}
         zoneColours={zoneColours}
         describe={describe}
-        onToggle={toggle}
+        onToggle={index => behindKeys(() => choose(index))}
+        cardOf={(index, close) => (
+          <SeatCard
+            {...{ board, describe, index }}
+            place={placeOf(index)}
+            onTake={() => behindKeys(() => toggle(index))}
+            onClose={close}
+          />
+        )}
         onTake={(chosen: ChosenSeats) => behindKeys(() => takeSeats(event.eventId, plan, chosen))}
         hasUnknown={isChecking}
       />

@@ -1,4 +1,4 @@
-import type { MapActs } from '../../../seat-map/map-acts'
+import type { MapMoves } from '../../../seat-map/map-acts'
 import type { Board } from '../../../seat-map/occupancy/board'
 import type { SeatWords } from '../../../seat-map/seat-words'
 
@@ -7,10 +7,15 @@ export interface ShownSeats {
   describe(index: number): SeatWords
 }
 
-let current: (MapActs & ShownSeats) | undefined
+interface ShownMap extends MapMoves, ShownSeats {
+  /** Opens the card that says who has this seat. */
+  showCard(index: number): void
+}
+
+let current: ShownMap | undefined
 
 /** Registers the map that the keys control. @returns a function that unregisters it */
-export function offerMap(acts: NonNullable<typeof current>): () => void {
+export function offerMap(acts: ShownMap): () => void {
   current = acts
   return () => {
     if (current === acts) current = undefined
@@ -25,4 +30,4 @@ export function zoomMap(key: string): void {
 }
 
 /** The seats of the map on the screen. */
-export const currentSeats = (): ShownSeats | undefined => current
+export const currentSeats = (): ShownMap | undefined => current

@@ -64,8 +64,10 @@ function stateWords(facts: SeatFacts, index: number): Pick<SeatWords, 'state' | 
       return { state: text.unknown }
     case look.notOnSale:
       return { state: whyNotOnSale(facts, index) }
+    case look.reserved:
+      return { state: text.reserved }
     default:
-      return { state: stateOf(facts, index) === slotState.reserved ? text.reserved : text.sold }
+      return { state: text.sold }
   }
 }
 

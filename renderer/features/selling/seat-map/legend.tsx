@@ -11,6 +11,7 @@ import {
   toggleFilter,
   useMapFilter,
 } from '../../../seat-map/occupancy/filter'
+import { look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { classes } from '../../../ui/classes'
 import { counterText, mapText } from '../../../ui/text'
@@ -66,6 +67,7 @@ export const Legend = memo(function Legend({
       {marks[kind]}
     </Entry>
   ))
+  const hasOverdue = useBoard(board, () => board.looks.includes(look.overdue))
   const fitting = place === 'corners' ? 1 : kinds.length
   return (
     <>
@@ -129,10 +131,16 @@ export const Legend = memo(function Legend({
           />
           <path d="M4.5 4.5l5 5m0-5l-5 5" className="stroke-seat-block-line" strokeWidth="1.2" />
         </Entry>
-        <Entry entry="overdue">
-          <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-sold stroke-ink-soft" />
-          <path d="M7 4v3h3" fill="none" className="stroke-ink-soft" strokeWidth="1.4" />
+        <Entry entry="reserved">
+          <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-sold stroke-ink-faint" />
+          <path d="M10.5 3.5v7h-7z" className="fill-ink-faint" />
         </Entry>
+        {hasOverdue && (
+          <Entry entry="overdue">
+            <rect x="2" y="2" width="10" height="10" rx="3" className="fill-seat-sold stroke-ink-soft" />
+            <path d="M7 4v3h3" fill="none" className="stroke-ink-soft" strokeWidth="1.4" />
+          </Entry>
+        )}
         <Entry entry="gone">
           <rect x="2.5" y="2.5" width="9" height="9" rx="3" className="fill-seat-sold" />
         </Entry>

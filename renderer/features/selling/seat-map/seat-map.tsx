@@ -13,27 +13,32 @@ import { mapActs } from '../../../seat-map/map-acts'
 import { type Board, standingOf } from '../../../seat-map/occupancy/board'
 import { drawingOf } from '../../../seat-map/occupancy/drawing'
 import { clearFilter, useMapFilter } from '../../../seat-map/occupancy/filter'
-import { look, type SeatAppearance } from '../../../seat-map/occupancy/looks'
+import { look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { outlineAt } from '../../../seat-map/outlines'
 import { walked } from '../../../seat-map/roving'
 import { meansSeats } from '../../../seat-map/scene'
 import { SeatOptions, type SeatOptionsProps, seatOptionId } from '../../../seat-map/seat-options'
-import { SeatTip } from '../../../seat-map/seat-tip'
+import { besideSeat, SeatTip } from '../../../seat-map/seat-tip'
 import type { SeatWords } from '../../../seat-map/seat-words'
 import { type Frame, useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons, type ZoomPlace } from '../../../seat-map/zoom-buttons'
 import { areaOf, rowOf, type SeatPlan } from '../../../seat-plan/plan'
 import { classes } from '../../../ui/classes'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { mapText, named, placeText } from '../../../ui/text'
 import { useDesk } from '../desk'
 import { type ChosenSeats, chosenOf, seatsBetween, seatsInFrame } from './choosing'
 import { offerMap } from './current-map'
 import { Framed } from './framed'
-import { Legend, LegendStrip, ShowAll } from './legend'
 import { layOutWithLegend } from './legend-place'
 import { RowPicker } from './row-picker'
+
+const legend = () => import('./legend')
+const Legend = loadedLater('Legend', legend, Nothing)
+const LegendStrip = loadedLater('LegendStrip', legend, Nothing)
+const ShowAll = loadedLater('ShowAll', legend, Nothing)
 
 export interface SeatMapProps {
   plan: SeatPlan
@@ -48,6 +53,8 @@ export interface SeatMapProps {
   onTake: (seats: ChosenSeats) => void
   /** Some seats belong to a sale whose outcome is unknown. */
   hasUnknown: boolean
+  /** Renders the card that says who has a seat. */
+  cardOf?(index: number, close: () => void): ReactNode
   /** Replaces the counter's legend. */
   legend?: ReactNode
 }
@@ -58,8 +65,8 @@ const hitReach = 0.62
 const restReach = 1.5
 /** How far outside a section a click can land and still count as a hit, in pixels. */
 const sectionReach = 24
-/** The seat states that respond to a click. */
-const canToggle = new Set<SeatAppearance | undefined>([look.free, look.ours, look.overdue, look.blocked])
+/** The room that a seat's card needs above the seat, in pixels. */
+const cardHeight = 220
 const nothing: ReadonlySet<number> = new Set()
 
 /**
@@ -76,6 +83,12 @@ export function SeatMap(props: SeatMapProps) {
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(() => middleSeat(plan, grid))
   const [anchor, setAnchor] = useState<number>()
+  const [cardAt, setCardAt] = useState<number>()
+  const closeCard = useCallback(() => setCardAt(undefined), [])
+  const showCard = useCallback((seat: number) => {
+    setCursor(seat)
+    setCardAt(seat)
+  }, [])
   const [framed, setFramed] = useState<{ frame: Frame; chosen: ChosenSeats }>()
   const isWalking = useDesk(state => state.isWalking)
   const row = rowOf(plan, cursor)
@@ -87,7 +100,7 @@ export function SeatMap(props: SeatMapProps) {
     () => view && mapActs({ plan, outlines, view, size, cursor }),
     [plan, outlines, view, size, cursor],
   )
-  useEffect(() => acts && offerMap({ ...acts, board, describe }), [acts, board, describe])
+  useEffect(() => acts && offerMap({ ...acts, board, describe, showCard }), [acts, board, describe, showCard])
   useEffect(() => clearFilter, [])
   useEffect(() => {
     // Hide the tooltip on a key press, because the pointer just happens to be resting on the seat.
@@ -164,6 +177,7 @@ export function SeatMap(props: SeatMapProps) {
     event.preventDefault()
   }
 
+  const tipAt = hovered ?? (isWalking ? cursor : undefined)
   const zoom = (place: ZoomPlace) =>
     acts && <ZoomButtons acts={acts} isHome={view?.isHome ?? true} place={place} />
   return (
@@ -193,7 +207,7 @@ export function SeatMap(props: SeatMapProps) {
         onDoubleClick={onDoubleClick}
         className={classes(
           'absolute inset-0 touch-none overflow-hidden -outline-offset-2',
-          hovered !== undefined && canToggle.has(board.looks[hovered] as SeatAppearance) && 'cursor-pointer',
+          hovered !== undefined && board.looks[hovered] !== look.notOnSale && 'cursor-pointer',
         )}
       >
         <div ref={overRef} className="pointer-events-none absolute inset-0 origin-top-left">
@@ -202,18 +216,24 @@ export function SeatMap(props: SeatMapProps) {
               board={board}
               camera={camera}
               row={row}
-              cursor={isWalking ? cursor : undefined}
+              cursor={isWalking ? cursor : cardAt}
               describe={describe}
             />
           )}
         </div>
       </div>
       {framed && <Framed {...framed} />}
-      {view && camera && hovered !== undefined && (
-        <SeatTip plan={plan} camera={view.camera} size={size} index={hovered} words={describe(hovered)} />
+      {view && tipAt !== undefined && tipAt !== cardAt && (
+        <SeatTip plan={plan} camera={view.camera} size={size} index={tipAt} words={describe(tipAt)} />
       )}
-      {view && camera && isWalking && hovered === undefined && (
-        <SeatTip plan={plan} camera={camera} size={size} index={cursor} words={describe(cursor)} />
+      {camera && cardAt !== undefined && (
+        <div
+          key={cardAt}
+          className="z-2"
+          style={besideSeat({ plan, camera, size, index: cardAt }, cardHeight)}
+        >
+          {props.cardOf?.(cardAt, closeCard)}
+        </div>
       )}
       {layout?.legend === 'corners' &&
         (props.legend ?? <Legend place="corners" {...{ board, hasUnknown }} />)}

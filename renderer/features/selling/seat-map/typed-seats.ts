@@ -1,6 +1,6 @@
 import { ruleOf } from '#shared/house-seats/rules'
 import { blockOf } from '../../../seat-map/occupancy/board'
-import { look } from '../../../seat-map/occupancy/looks'
+import { isSomeoneElses, look } from '../../../seat-map/occupancy/looks'
 import { areaOf } from '../../../seat-plan/plan'
 import { useInventory } from '../../../stores/inventory'
 import { named } from '../../../ui/text'
@@ -20,7 +20,10 @@ export interface NamedSeats {
   /** Describes those of the named seats that are unavailable, not counting house seats. */
   taken: string | undefined
   hasBlocked: boolean
-  /** Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats. */
+  /**
+   * Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats,
+   * and says who has a single seat that is taken.
+   */
   hold(): void
   /** Holds the seats and opens the form that makes them house seats. Defined only for managers, and only for available seats. */
   holdForHouse: (() => void) | undefined
@@ -66,6 +69,10 @@ export function seatsNamed(text: string): NamedSeats[] {
         hold() {
           if (notFree.length > 0 || blocked.length === 0) take()
           else if (canChange()) askAboutBlocked(eventId, map, blocked, take)
+          const [only] = seats.length === 1 ? notFree : []
+          if (only === undefined || !isSomeoneElses(looks[only])) return
+          map.reveal(only)
+          map.showCard(only)
         },
         holdForHouse: free.length === seats.length && situationNow().isManager ? holdForHouse : undefined,
       }

@@ -101,6 +101,7 @@ function drawSeats(
       ctx,
       scene,
       where(seat => !isMarked(seat)),
+      half.seat,
       ink,
     )
 }

@@ -1,0 +1,12 @@
+import type { Catalogue } from '../..'
+
+export const seatCardText: Catalogue['seatCardText'] = {
+  walkUp: 'Verkauf ohne Namen',
+  toPay: amount => `${amount} offen`,
+  invoiced: 'auf Rechnung',
+  noOrder: 'Zu diesem Platz wurde kein Auftrag gefunden. Vielleicht wurde er gerade zurückgegeben.',
+  openOrder: 'Auftrag öffnen',
+  takeExpired: 'Freigeben und in den Warenkorb',
+  showHolds: 'Sperren dieser Vorstellung zeigen',
+  close: 'Schließen',
+}

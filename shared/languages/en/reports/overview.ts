@@ -46,7 +46,7 @@ export const overviewText = {
       performances === 0 ? 'None behind' : `${counted(performances, 'performance')} behind`,
     uncompared: (performances: number) => `${count(performances)} without a comparison`,
     gap: (points: number) =>
-      points === 0 ? 'Level' : `${points < 0 ? '−' : '+'}${counted(Math.abs(points), 'point')}`,
+      points === 0 ? 'On track' : `${points < 0 ? '−' : '+'}${counted(Math.abs(points), 'point')}`,
     pointsBehind: (points: number) => `${counted(points, 'point')} behind`,
     gapMeaning: (points: number) =>
       `The share sold, less the share that the corresponding performance of the earlier production had sold the same number of days ahead. A gap of ${points} percentage points or more is marked as behind.`,

@@ -1,6 +1,12 @@
 import { Fragment, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { accountLength, accountNames, type ChartOfAccounts, titleLength } from '#shared/reports/accounts'
+import {
+  type Account,
+  accountLength,
+  accountNames,
+  type ChartOfAccounts,
+  titleLength,
+} from '#shared/reports/accounts'
 import { usualNoTaxName } from '#shared/reports/book-files'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
@@ -12,7 +18,6 @@ import { accountsText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useChecked } from '../../../ui/use-form'
 import { unsavedDrafts } from '../../../ui/use-unsaved'
-import { newlyShared } from './shared-accounts'
 
 interface Props {
   chart: ChartOfAccounts
@@ -129,4 +134,25 @@ function Fields({ chart, currency, onSaved }: Props) {
       </div>
     </form>
   )
+}
+
+/** Xero identifies accounts by number, and QuickBooks by name. */
+function sharedIn({ numbers, titles }: ChartOfAccounts): string[] {
+  const sharing = (keyOf: (name: Account) => string) =>
+    [...new Set(accountNames.map(keyOf))].flatMap(key => {
+      const alike = accountNames.filter(name => keyOf(name) === key).map(name => text.accounts[name])
+      return alike.length > 1 ? text.form.shared(alike, key) : []
+    })
+  return [
+    ...sharing(name => numbers[name].trim()),
+    ...sharing(name => titles[name]?.trim() || text.accounts[name]),
+  ]
+}
+
+/** Describes the accounts that would share a number or name as a result of a change. Empty if there are none. */
+export function newlyShared(seen: ChartOfAccounts, wanted: ChartOfAccounts): string {
+  const accepted = sharedIn(seen)
+  return sharedIn(wanted)
+    .filter(sentence => !accepted.includes(sentence))
+    .join(' ')
 }

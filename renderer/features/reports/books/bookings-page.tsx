@@ -1,11 +1,14 @@
+import { sumOf } from '#shared/drawers/settlement'
+import type { ChartOfAccounts } from '#shared/reports/accounts'
 import { rateText } from '#shared/reports/bookings'
-import { type JournalLine, journalOf } from '#shared/reports/journal'
+import { type JournalLine, journalOf, totalsByAccount } from '#shared/reports/journal'
 import { terminal } from '../../../transport'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { DataTableColumn } from '../../../ui/table'
 import { format } from '../../../ui/text'
 import { booksText, exportText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+import type { ReportRow } from '../rules/table'
 import { dayText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { rowsOf } from '../use-reports'
@@ -14,7 +17,6 @@ import { BooksFrame, useBooks } from './books-frame'
 import { MonthsCard, PrintedClosing } from './months-card'
 import { OwedCard } from './owed-card'
 import { SaveBooks } from './save-books'
-import { TotalsCard } from './totals-card'
 
 /** The maximum number of lines shown on the page. The file contains all of them. */
 const mostShown = 150
@@ -84,3 +86,36 @@ const Noted = ({ main, note }: { main: string; note: string }) => (
     <p className="text-ink-soft text-meta">{note}</p>
   </div>
 )
+
+/** A period's totals for each account. @param props.rows the rows of the `journal` report */
+function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAccounts; currency: string }) {
+  const { rows, chart, currency } = props
+  const totals = totalsByAccount(rows, { chart, currency, books: { exportText, format } })
+  const total = {
+    key: 'total',
+    account: '',
+    accountName: booksText.total,
+    amountMinor: sumOf(totals, 'amountMinor'),
+    taxMinor: sumOf(totals, 'taxMinor'),
+  }
+  return (
+    <TableCard<typeof total>
+      title={text.byAccount}
+      columns={[
+        { id: 'account', title: text.columns.account, cell: row => row.account },
+        {
+          id: 'name',
+          title: text.columns.accountName,
+          className: 'wrap-anywhere',
+          cell: row => (row === total ? <strong>{row.accountName}</strong> : row.accountName),
+        },
+        moneyColumn(booksText.headings.withoutTax, currency, row => row.amountMinor - row.taxMinor),
+        moneyColumn(booksText.headings.taxAmount, currency, row => row.taxMinor || undefined),
+        moneyColumn(booksText.headings.withTax, currency, row => row.amountMinor),
+      ]}
+      rows={[...totals, total]}
+      rowKey={row => row.key}
+      empty={text.none}
+    />
+  )
+}

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Movement } from '#shared/drawers/movement'
 import { usualAccounts } from '#shared/reports/accounts'
+import { newlyShared } from './accounts-form'
 import { openPointsOf } from './open-points'
-import { newlyShared } from './shared-accounts'
 
 it('asks only once about accounts that share a number or a name', () => {
   const usual = { numbers: usualAccounts, titles: {}, noTaxName: '' }

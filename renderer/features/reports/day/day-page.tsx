@@ -24,14 +24,11 @@ import { Stamp } from '../stamp'
 import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
-import { AloneCard } from './alone-card'
 import { SafeCard } from './safe-card'
 import { ShiftsCard } from './shifts-card'
-import { CardsCard, MovementsCard, WithoutShiftCard } from './tables'
-import { Totals } from './totals'
-import { useDay } from './use-day'
-import { useUsualDay } from './use-usual-day'
-import { Verdict } from './verdict'
+import { AloneCard, CardsCard, MovementsCard, WithoutShiftCard } from './tables'
+import { useDay, useUsualDay } from './use-day'
+import { Totals, Verdict } from './verdict'
 
 /** Remembers the day being checked, in case the manager returns from a shift or an order within an hour. */
 let lastChosen = { day: '', untilMs: 0 }
@@ -112,17 +109,17 @@ function OneDay({ of, currency, drawers }: { of: string; currency: string; drawe
           <>
             <Totals day={day} />
             <Verdict day={day} />
-            <AloneCard day={day} people={drawers.people} onApproved={again} />
-            <ShiftsCard day={day} people={drawers.people} onApproved={again} />
+            <AloneCard {...{ day, drawers }} onChanged={again} />
+            <ShiftsCard {...{ day, drawers }} onChanged={again} />
             <div className="grid grid-cols-1 gap-3 xl:grid-cols-2 print:break-inside-avoid print:grid-cols-2">
-              <SafeCard day={day} rules={drawers.rules} onMoved={again} />
+              <SafeCard {...{ day, drawers }} onChanged={again} />
               <OwedCard rows={rowsOf(page, 'owed')} day={of} currency={currency} />
             </div>
             <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2 print:block print:space-y-3">
               <CardsCard day={day} />
               <WithoutShiftCard day={day} />
             </div>
-            <MovementsCard day={day} people={drawers.people} onReversed={again} />
+            <MovementsCard {...{ day, drawers }} onChanged={again} />
             <Signatures of={text.signatures} />
           </>
         )}

@@ -15,9 +15,9 @@ export interface ReconciliationDay {
   currency: string
   /** The closings of the tray shifts that began on this day, plus the safe's closing if it was counted on this day. */
   closings: readonly Closing[]
-  /** The end-of-day settlements of the integrated card terminals. */
   /** Keyed by id. */
   tillNames?: Record<string, string> | undefined
+  /** The end-of-day settlements of the integrated card terminals. */
   cardDays?: readonly CardDay[] | undefined
   /** Each card payment and refund in `taken`, with its time. */
   cardPayments?: readonly { terminalId: string; at: string; amountMinor: number }[]

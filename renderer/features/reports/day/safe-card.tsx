@@ -1,7 +1,5 @@
 import { useRef, useState } from 'react'
 import { typedMinor } from '#shared/base/money'
-import type { DrawerRules } from '#shared/drawers/shift'
-import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { ApprovalFields } from '../../../ui/approval-fields'
@@ -12,26 +10,20 @@ import { Kbd } from '../../../ui/kbd'
 import { MoneyField } from '../../../ui/money-field'
 import { dayPageText } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
-import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { moneyText } from '../rules/value-text'
 import { SumsCard } from '../table/table-card'
-import { floatsLeft, type ReconciliationDay } from './figures'
-import { useUsualDay } from './use-usual-day'
+import { floatsLeft } from './figures'
+import { type DayCardProps, useUsualDay } from './use-day'
+import { useWitness } from './use-witness'
 
 const text = dayPageText.safe
-
-interface SafeProps {
-  day: ReconciliationDay
-  rules: DrawerRules
-  onMoved(): void
-}
 
 /**
  * Shows where the day's cash is and offers to prepare a bank bag. A bag leaves the safe immediately, so this is not
  * offered for past days.
  */
-export function SafeCard(props: SafeProps) {
+export function SafeCard(props: DayCardProps) {
   const { day } = props
   const { atEndMinor, nowMinor } = day.safe
   const isCurrent = day.day >= useUsualDay().until
@@ -48,18 +40,10 @@ export function SafeCard(props: SafeProps) {
   )
 }
 
-function BankBag({ day: { currency, safe, movements }, rules, onMoved }: SafeProps) {
+function BankBag({ day: { currency, safe, movements }, onChanged }: DayCardProps) {
   const [ids] = useState(createTryIds)
-  const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
-  const others =
-    useRead(() => terminal.approvals.approvers()).answer?.filter(approver => approver.username !== me) ?? []
+  const witnessOf = useWitness()
   const minorOf = (amount: string) => typedMinor(amount, currency) ?? 0
-  const needsWitness = (amount: string) =>
-    minorOf(amount) >= Math.max(1, rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
-  const witnessOf = ({ username, pin }: { username: string; pin: string }) => ({
-    username: username || (others[0]?.username ?? ''),
-    pin,
-  })
   const form = useForm({
     blank: () => ({ amount: '', bag: '', witness: { username: '', pin: '' } }),
     problemsOf: ({ amount, bag }) => ({
@@ -69,17 +53,18 @@ function BankBag({ day: { currency, safe, movements }, rules, onMoved }: SafePro
     }),
     async send({ amount, bag, witness }) {
       const moved = { kind: 'bank-bag', amountMinor: minorOf(amount), currency, reason: bag } as const
-      const isWitnessed = needsWitness(amount) && others.length > 0
+      const witnessed = witnessOf(moved.amountMinor, witness)
       const { number } = await terminal.drawers.move({
         ...moved,
         operationId: ids.idFor(moved),
-        ...(isWitnessed && { witness: witnessOf(witness) }),
+        ...(witnessed && { witness: witnessed.value }),
       })
       ids.done()
-      onMoved()
+      onChanged()
       return { ...moved, number }
     },
   })
+  const witnessFields = witnessOf(minorOf(form.draft.amount), form.draft.witness)
   const isReversed = movements.some(({ reverses }) => reverses === form.made?.number)
   const fields = useRef<HTMLFormElement>(null)
   usePageKeys({ 'Alt+B': () => fields.current?.querySelector('input')?.focus() })
@@ -98,13 +83,7 @@ function BankBag({ day: { currency, safe, movements }, rules, onMoved }: SafePro
         <MoneyField label={text.amount} currency={currency} {...form.field('amount')} />
         <TextField label={text.bagNumber} maxLength={300} autoComplete="off" {...form.field('bag')} />
       </div>
-      {needsWitness(form.draft.amount) && others.length > 0 && (
-        <ApprovalFields
-          approvers={others}
-          value={witnessOf(form.draft.witness)}
-          onValue={witness => form.set({ witness })}
-        />
-      )}
+      {witnessFields && <ApprovalFields {...witnessFields} onValue={witness => form.set({ witness })} />}
       <FailureCallout state={form.action.state} />
       <div className="flex items-center justify-between gap-3">
         <p role="status" className="text-ok">

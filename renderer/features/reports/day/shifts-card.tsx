@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
 import { amountOf } from '#shared/drawers/figures'
 import type { Closing } from '#shared/drawers/report'
-import { markOf, type Shift } from '#shared/drawers/shift'
+import { type Count, markOf, type Shift } from '#shared/drawers/shift'
 import { sectionOf, sinceClosing } from '#shared/drawers/since-closing'
 import { sum } from '#shared/orders/worth'
 import { createTryIds } from '../../../stores/try-ids'
@@ -15,16 +15,17 @@ import type { DataTableColumn } from '../../../ui/table'
 import { booksText, dayPageText, drawerPaperText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { personName } from '../../drawers/words'
 import { moneyText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { type ReconciliationDay, withoutShift } from './figures'
-import { recountsOf } from './recounts'
+import { withoutShift } from './figures'
+import type { DayCardProps } from './use-day'
 
 const text = dayPageText.shifts
 
 interface ShiftRow {
   shift: Shift
-  closing?: Closing
+  closing?: Closing | undefined
 }
 
 /** A table row. It shows a shift, sales recovered after a shift was closed, money taken outside a shift, or the total. */
@@ -49,25 +50,20 @@ function totalOf(lines: readonly ShiftTableLine[]): ShiftTableLine {
 }
 
 /** The day's shifts with their counts. Alt+A approves the first one awaiting approval. */
-export function ShiftsCard(props: {
-  day: ReconciliationDay
-  people: Record<string, string>
-  onApproved(): void
-}) {
-  const { day, people, onApproved } = props
+export function ShiftsCard({ day, drawers, onChanged }: DayCardProps) {
   const { currency, closings, unclosed, taken } = day
   const [ids] = useState(createTryIds)
   const { state, run: approve } = useAction(async ({ shift }: Closing) => {
     await ids.send(terminal.drawers.approve, { shift: markOf(shift) })
-    onApproved()
+    onChanged()
   })
   const next = closings.find(({ approved }) => !approved)
   usePageKeys({ 'Alt+A': next && (() => approve(next)) })
 
-  const nameOf = (username: string) => people[username] ?? username
   const status = ({ shift, closing }: ShiftRow) => {
     if (!closing) return <Tag tone="warn">{text.states[shift.state]}</Tag>
-    if (closing.approved) return <Tag tone="ok">{text.approvedBy(nameOf(closing.approved.by))}</Tag>
+    if (closing.approved)
+      return <Tag tone="ok">{text.approvedBy(personName(drawers, closing.approved.by))}</Tag>
     const keys = closing === next ? 'Alt+A' : undefined
     return (
       <>
@@ -86,7 +82,7 @@ export function ShiftsCard(props: {
     const { shift, closing } = row
     return {
       key: String(shift.number),
-      name: <Named {...row} cashier={nameOf(shift.cashier)} />,
+      name: <Named {...row} cashier={personName(drawers, shift.cashier)} />,
       takenMinor: takenMinor(row),
       countedMinor: closing?.shift.counts.at(-1)?.cash[currency],
       offMinor: closing && sectionOf(closing, currency) && sinceClosing(closing, day).leftMinor,
@@ -137,7 +133,7 @@ function Named({ shift, closing, cashier }: ShiftRow & { cashier: string }) {
         {[dayPageText.drawer(shift.drawer), closing && text.report(closing.z)].filter(Boolean).join(' · ')}
       </Link>{' '}
       <span className="text-ink-soft">{cashier}</span>
-      <p className="text-meta text-warn">{noticed({ shift, ...(closing && { closing }) }).join(' · ')}</p>
+      <p className="text-meta text-warn">{noticed({ shift, closing }).join(' · ')}</p>
       {closing?.note && <p className="wrap-anywhere text-ink-soft text-meta">{closing.note}</p>}
     </>
   )
@@ -154,4 +150,25 @@ function noticed({ shift: { counts, spotCounts = [], currency }, closing }: Shif
     ...(voids ? [text.voids(voids.count, money(-voids.amountMinor))] : []),
     ...(openings > 0 ? [text.openings(openings)] : []),
   ]
+}
+
+/** For a recounted shift, lists the cash at each count and any other figure that changed. */
+function recountsOf({ counts, currency }: Pick<Shift, 'counts' | 'currency'>): string[] {
+  if (counts.length < 2) return []
+  const others = counts.map(count => otherFigures(count, currency))
+  const changes = [...new Set(others.flatMap(count => [...count.keys()]))].flatMap(name => {
+    const figures = others.map(count => count.get(name) ?? '–')
+    return new Set(figures).size > 1 ? text.changed(name, figures) : []
+  })
+  return [text.recounted(counts.map(({ cash }) => moneyText(cash[currency] ?? 0, currency))), ...changes]
+}
+
+function otherFigures({ cash, cardMachines = [], vouchers }: Count, currency: string) {
+  const figures = new Map<string, string>()
+  for (const [own, minor] of Object.entries(cash))
+    if (own !== currency) figures.set(own, moneyText(minor, own))
+  for (const { terminalId, amountMinor } of cardMachines)
+    figures.set(drawerPaperText.cardMachine(terminalId), moneyText(amountMinor, currency))
+  if (vouchers !== undefined) figures.set(drawerPaperText.vouchers, String(vouchers))
+  return figures
 }

@@ -1,18 +1,27 @@
+import { Link } from 'wouter'
+import type { DoneAlone } from '#shared/drawers/alone'
 import { isReversible, type Movement } from '#shared/drawers/movement'
 import { markOf, safe } from '#shared/drawers/shift'
 import type { TillTakings } from '#shared/drawers/since-closing'
 import { valueInWords } from '#shared/reports/reports'
 import { terminal } from '../../../transport'
+import { Button } from '../../../ui/button'
+import { Tag } from '../../../ui/chip'
 import { ConfirmPrompt } from '../../../ui/confirm-prompt'
+import { FailureCallout } from '../../../ui/failure-callout'
+import { orderPath } from '../../../ui/paths'
 import {
   accountsText,
   booksText,
   cardTerminalText,
   drawerPaperText,
+  drawerText,
   dayPageText as text,
 } from '../../../ui/text/later'
+import { useAction } from '../../../ui/use-action'
 import { ReverseButton } from '../../drawers/reverse-button'
-import { moneyText, valueText } from '../rules/value-text'
+import { personName } from '../../drawers/words'
+import { moneyText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
 import { useTelling } from '../use-venue'
 import {
@@ -23,6 +32,7 @@ import {
   type ReconciliationDay,
   withoutShift,
 } from './figures'
+import type { DayCardProps } from './use-day'
 
 const { headings } = booksText
 const till = {
@@ -31,6 +41,12 @@ const till = {
   className: 'wrap-anywhere',
   cell: (row: { till: string }) => row.till,
 }
+const whenColumn = (told: ValueFormatContext) => ({
+  id: 'at',
+  title: text.movements.when,
+  className: 'figures whitespace-nowrap',
+  cell: (row: { at: string }) => valueText(row.at, 'instant', told),
+})
 
 /** Each till's card payments beside its card machine's total. */
 export function CardsCard({ day }: { day: ReconciliationDay }) {
@@ -97,18 +113,10 @@ async function reversalWarning({ corrects, amountMinor, currency }: Movement) {
   return closing?.approved && text.movements.doubt(closing.z, moneyText(amountMinor, currency))
 }
 
-export function MovementsCard({
-  day,
-  people,
-  onReversed,
-}: {
-  day: ReconciliationDay
-  people: Record<string, string>
-  onReversed(): void
-}) {
+export function MovementsCard({ day, drawers, onChanged }: DayCardProps) {
   const told = useTelling(day.currency)
   const who = ({ by, witness }: Movement) =>
-    [by, witness].flatMap(name => (name ? (people[name] ?? name) : [])).join(', ')
+    [by, witness].flatMap(name => (name ? personName(drawers, name) : [])).join(', ')
   const corrected = (number: number) => {
     const closing = day.closings.find(({ shift }) => shift.number === number)
     return closing ? text.movements.ofZ(closing.z) : drawerPaperText.shiftNumbered(number)
@@ -129,7 +137,7 @@ export function MovementsCard({
   const reverse = (row: Movement) =>
     isOpen(row) &&
     isReversible(row, day.movements) && (
-      <ReverseButton movement={row} warningOf={() => reversalWarning(row)} onDone={onReversed} />
+      <ReverseButton movement={row} warningOf={() => reversalWarning(row)} onDone={onChanged} />
     )
   return (
     <div>
@@ -137,12 +145,7 @@ export function MovementsCard({
         title={text.movements.title}
         columns={[
           { id: 'number', title: drawerPaperText.number, className: 'figures', cell: row => row.number },
-          {
-            id: 'at',
-            title: text.movements.when,
-            className: 'figures whitespace-nowrap',
-            cell: row => valueText(row.at, 'instant', told),
-          },
+          whenColumn(told),
           { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
           { id: 'who', title: text.movements.who, cell: who },
           moneyColumn(drawerPaperText.drawer, day.currency, row => endsOf(row).trayMinor),
@@ -157,5 +160,57 @@ export function MovementsCard({
         <ConfirmPrompt answers={text.movements.answers} />
       </div>
     </div>
+  )
+}
+
+/** Refunds and cash payouts that cashiers made without a supervisor. A manager has to approve each one. */
+export function AloneCard({ day, drawers, onChanged }: DayCardProps) {
+  const told = useTelling(day.currency)
+  const { state, run: approve } = useAction(async ({ day: on, operationId }: DoneAlone) => {
+    await terminal.drawers.approveAlone({ day: on, operationId })
+    onChanged()
+  })
+  if (!day.alone?.length) return null
+  const isReversed = (at: string) => {
+    const made = day.movements.find(movement => movement.at === at)
+    return made && day.movements.some(({ reverses }) => reverses === made.number)
+  }
+  const what = ({ order, reason, at }: DoneAlone) => (
+    <>
+      {order ? (
+        <Link href={orderPath(order.orderId)} className="text-accent hover:underline">
+          {text.alone.refund(order.number)}
+        </Link>
+      ) : (
+        text.alone.cashOut
+      )}
+      {` · ${reason} `}
+      {!order && isReversed(at) && <Tag>{drawerText.movement.reversed}</Tag>}
+    </>
+  )
+  const status = (done: DoneAlone) =>
+    done.approved ? (
+      <Tag tone="ok">{text.shifts.approvedBy(personName(drawers, done.approved.by))}</Tag>
+    ) : (
+      <Button size="small" className="print:hidden" onClick={() => void approve(done)}>
+        {text.shifts.approve}
+      </Button>
+    )
+  return (
+    <>
+      <TableCard<DoneAlone>
+        title={text.alone.title}
+        rows={day.alone}
+        rowKey={row => row.operationId}
+        columns={[
+          whenColumn(told),
+          { id: 'what', title: headings.what, className: 'wrap-anywhere', cell: what },
+          { id: 'who', title: text.movements.who, cell: row => personName(drawers, row.by) },
+          moneyColumn(headings.amount, day.currency, row => row.amountMinor),
+          { id: 'status', title: text.shifts.status, align: 'end', cell: status },
+        ]}
+      />
+      <FailureCallout state={state} />
+    </>
   )
 }

@@ -8,9 +8,17 @@ import { useReportingCopy } from '../../../stores/reporting-copy'
 import { useUndecided } from '../../../stores/use-undecided'
 import { terminal } from '../../../transport'
 import { useRead } from '../../../ui/use-latest'
-import { plusDays } from '../rules/days'
+import { daysOf, placeInDay, plusDays } from '../rules/days'
 import { rowsOf, useReports } from '../use-reports'
+import { useTelling, useVenueMoment } from '../use-venue'
 import { type ReconciliationDay, strayCashOf } from './figures'
+
+/** The props of a card from which the manager can change the day. */
+export interface DayCardProps {
+  day: ReconciliationDay
+  drawers: DrawersState
+  onChanged(): void
+}
 
 /**
  * Loads a day's data from the drawers and the reports, and reloads it whenever either changes.
@@ -101,4 +109,14 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       void closed.run()
     },
   }
+}
+
+/** For this many hours into a business day, a manager is assumed to be closing the previous day. */
+const morningHours = 8
+
+/** The business day that a manager is currently closing, returned both as a period and as a date. */
+export function useUsualDay() {
+  const { day: today, hour } = useVenueMoment()
+  const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'
+  return { usual, until: daysOf(usual, today).until } as const
 }

@@ -3,9 +3,10 @@ import { statusOf } from '#shared/backups/left-open'
 import { Callout } from '../../../ui/banner'
 import { LeftOpenList } from '../../../ui/left-open-list'
 import { drawerPath } from '../../../ui/paths'
-import { leftOpenText, dayPageText as text } from '../../../ui/text/later'
+import { booksText, leftOpenText, dayPageText as text } from '../../../ui/text/later'
+import { FigureTiles } from '../figure-tiles'
 import { dayText, moneyText } from '../rules/value-text'
-import type { ReconciliationDay } from './figures'
+import { type ReconciliationDay, totalsOf } from './figures'
 import { findingsOf, type ReconciliationFinding, tones } from './findings'
 
 /** Unresolved issues from a restore come first, since they affect all of the day's figures. */
@@ -61,5 +62,34 @@ function Findings({ day, isComplete }: { day: ReconciliationDay; isComplete: boo
         </ul>
       )}
     </Callout>
+  )
+}
+
+export function Totals({ day }: { day: ReconciliationDay }) {
+  const { allMinor, cashMinor, cardMinor, giftMinor, agencyMinor, differenceMinor } = totalsOf(day)
+  const { headings } = booksText
+  const tile = (name: string, minor: number) => ({ name, value: moneyText(minor, day.currency) })
+  return (
+    <>
+      <FigureTiles
+        tiles={[
+          tile(headings.received, allMinor),
+          tile(headings.cashReceived, cashMinor),
+          tile(headings.cardsReceived, cardMinor),
+          tile(headings.otherReceived, allMinor - cashMinor - cardMinor),
+          { ...tile(headings.cashDifference, differenceMinor), isBad: differenceMinor !== 0 },
+        ]}
+      />
+      {agencyMinor !== 0 && (
+        <p className="text-ink-soft text-meta">
+          {text.totals.byAgencies(moneyText(0 - agencyMinor, day.currency))}
+        </p>
+      )}
+      {giftMinor !== 0 && (
+        <p className="text-ink-soft text-meta">
+          {text.totals.byGiftCard(moneyText(giftMinor, day.currency))}
+        </p>
+      )}
+    </>
   )
 }

@@ -7,11 +7,10 @@ import { Card } from '../../../ui/card'
 import { Chip } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Page } from '../../../ui/page'
-import { adminText } from '../../../ui/text/later'
+import { Table } from '../../../ui/table'
+import { adminText, laterText } from '../../../ui/text/later'
 import { TextArea } from '../../../ui/text-area'
 import { useAction } from '../../../ui/use-action'
-import { AnswerTable } from './answer-table'
-import { SchemaList } from './schema-list'
 
 const text = adminText.salesQuery
 
@@ -61,5 +60,51 @@ export function SalesQueryPage() {
         <SchemaList />
       </div>
     </Page>
+  )
+}
+
+/** A query's raw result rows: amounts in minor units, timestamps in UTC. */
+function AnswerTable({ answer: { columns, rows, more, revision } }: { answer: QueryAnswer }) {
+  const numbered = rows.map((values, at) => ({ at, values }))
+  return (
+    <Card className="min-h-0 grow" title={text.rows(rows.length, more, revision)}>
+      <Table
+        caption={text.answer}
+        columns={columns.map((title, at) => ({
+          id: `${at}`,
+          title,
+          align: rows.every(row => row[at] === null || typeof row[at] === 'number') ? 'end' : 'start',
+          cell: ({ values }: (typeof numbered)[number]) => values[at] ?? '–',
+        }))}
+        rows={numbered}
+        rowKey={({ at }) => `${at}`}
+        empty={text.none}
+      />
+    </Card>
+  )
+}
+
+/** The tables of the reporting copy. Each expands to its columns and their descriptions. */
+function SchemaList() {
+  return (
+    <Card title={text.schema} className="min-h-0">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      <section aria-label={text.tables} tabIndex={0} className="min-h-0 grow overflow-auto px-4 pb-3">
+        {Object.entries(laterText.tablesText).map(([name, { about, columns }]) => (
+          <details key={name} className="border-line border-b py-1.5 last:border-b-0">
+            <summary className="cursor-pointer font-mono text-label">{name}</summary>
+            <p className="py-1 text-ink-soft text-meta">{about}</p>
+            <dl className="grid gap-1 text-meta">
+              {Object.entries(columns).map(([column, meaning]) => (
+                <div key={column}>
+                  <dt className="inline font-mono">{column}</dt>
+                  <dd className="text-ink-faint">{meaning}</dd>
+                </div>
+              ))}
+            </dl>
+          </details>
+        ))}
+      </section>
+    </Card>
   )
 }

@@ -1,5 +1,6 @@
-import { markOfPaper, type SettlementDraft, sumOf } from '#shared/drawers/settlement'
+import { markOfPaper, type SettlementDraft, type SettlementSales, sumOf } from '#shared/drawers/settlement'
 import { applyTerms } from '#shared/drawers/terms'
+import { sum } from '#shared/orders/worth'
 import { language } from '../../../ui/text/language'
 import { booksText, statementText } from '../../../ui/text/later'
 import { moneyText } from '../rules/value-text'
@@ -66,4 +67,17 @@ export function stepsToDue(of: SettlementDraft, before: readonly SettlementDraft
   const costs = of.costs ?? (costsMinor > 0 ? [{ what: costsFor, amountMinor: costsMinor }] : [])
   for (const { what, amountMinor } of costs) steps.push([text.cost(what), 0 - amountMinor])
   return [...steps, [dueMinor < 0 ? text.owed : text.payOut, Math.abs(dueMinor), 'sum']]
+}
+
+type SettlementPrice = SettlementSales['prices'][number]
+
+/** Zero-priced tickets, such as a carer's, count as free, just like comps. */
+export const paidIn = ({ each, takings, sold }: SettlementPrice) => (each === 0 && takings === 0 ? 0 : sold)
+export const freeIn = (price: SettlementPrice) => price.comps + price.sold - paidIn(price)
+
+/** A breakdown of the capacity. Free tickets include comps. */
+export function placesIn({ prices, holds, capacity }: SettlementSales) {
+  const [paid, free, held] = [sum(prices.map(paidIn)), sum(prices.map(freeIn)), sumOf(holds, 'places')]
+  const unsold = Math.max(0, capacity - paid - free - held)
+  return { capacity, paid, free, comps: sumOf(prices, 'comps'), held, unsold }
 }

@@ -1,9 +1,7 @@
 import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import type { Settlement, SettlementDraft, SettlementLine } from '#shared/drawers/settlement'
-import { useDrawers } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
-import { useSession } from '../../../stores/session'
 import { createTryIds } from '../../../stores/try-ids'
 import { terminal } from '../../../transport'
 import { ApprovalFields } from '../../../ui/approval-fields'
@@ -15,14 +13,15 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { LockedCallout } from '../../../ui/locked-callout'
 import { statementText as text } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { useRead } from '../../../ui/use-latest'
 import { useNow } from '../../../ui/use-now'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { useWitness } from '../day/use-witness'
+import { moneyText } from '../rules/value-text'
+import { rowsOf, useReports } from '../use-reports'
+import { useVenueMoment } from '../use-venue'
 import { isGuaranteePaid } from './calculation'
-import { PaymentField } from './payment-field'
-import { promotersOf } from './sheet'
-import { useCancelled } from './use-cancelled'
-import { useRunWords } from './use-run-words'
+import { promotersOf } from './runs'
+import { useDates } from './use-dates'
 
 interface CloseProps {
   draft: SettlementDraft
@@ -41,12 +40,8 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
   const paidBy = draft.dueMinor === 0 ? 'transfer' : way
   const [checked, setChecked] = useState('')
   const [typed, setTyped] = useState({ username: '', pin: '' })
-  const me = useSession(session => (session.status === 'signed-in' ? session.user.username : undefined))
-  const others =
-    useRead(() => terminal.approvals.approvers()).answer?.filter(approver => approver.username !== me) ?? []
-  const witnessFromMinor = Math.max(1, useDrawers()?.rules.witnessFromMinor ?? Number.POSITIVE_INFINITY)
-  const isWitnessed = paidBy === 'cash' && Math.abs(draft.dueMinor) >= witnessFromMinor && others.length > 0
-  const witness = { ...typed, username: typed.username || (others[0]?.username ?? '') }
+  const witnessOf = useWitness()
+  const witness = paidBy === 'cash' && witnessOf(Math.abs(draft.dueMinor), typed)
   const figures = JSON.stringify(draft)
   const { state, busy, run } = useAction(async (unlessShort: boolean): Promise<void> => {
     if (!paidBy) return
@@ -57,7 +52,7 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
         eventIds: [...eventIds],
         operationId: ids.idFor(request),
         unlessShort,
-        ...(isWitnessed && { witness }),
+        ...(witness && { witness: witness.value }),
       })
     } catch (failure) {
       if (!isRefusal(failure, 'HOLDS_LESS')) throw failure
@@ -67,10 +62,9 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
     onClosed(draft)
   })
   const now = useNow(60_000)
-  const { isCancelled } = useCancelled()
+  const { runWords, isCancelled } = useDates()
   const coming = dates.filter(line => !isCancelled(line) && Date.parse(line.starts ?? '') > now)
   const isLocked = useIsLocked('settlement')
-  const runWords = useRunWords()
   const promoters = promotersOf(draft.lines)
   // Any change to the figures clears the checkbox.
   const isChecked = checked === figures && !isLocked
@@ -89,14 +83,14 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
         <Callout tone="warn" title={text.guaranteeOfCancelled} />
       )}
       {promoters.length > 1 && <Callout tone="warn" title={text.severalPromoters(promoters.join(', '))} />}
-      {draft.dueMinor !== 0 && <PaymentField {...{ draft, paidBy }} onPaidBy={onWay} />}
+      {draft.dueMinor !== 0 && <PaymentField {...{ draft, way, onWay }} />}
       {draft.dueMinor < 0 && paidBy === 'transfer' && <Callout tone="warn" title={text.bookedAtOnce} />}
       {isChecked && !paidBy && (
         <p role="status" className="text-warn">
           {text.noWay}
         </p>
       )}
-      {isWitnessed && <ApprovalFields approvers={others} value={witness} onValue={setTyped} />}
+      {witness && <ApprovalFields {...witness} onValue={setTyped} />}
       <FailureCallout state={state} />
       <ConfirmPrompt key={`${figures} ${paidBy}`} />
       <div className="flex items-end justify-between gap-4">
@@ -107,5 +101,40 @@ export function CloseForm({ draft, before, dates, eventIds, way, onWay, onClosed
         </Button>
       </div>
     </div>
+  )
+}
+
+/** A choice of bank transfer or cash, showing the safe's recorded balance. */
+function PaymentField({
+  draft: { currency, dueMinor },
+  way,
+  onWay,
+}: Pick<CloseProps, 'draft' | 'way' | 'onWay'>) {
+  const { day } = useVenueMoment()
+  const { pages: [page] = [] } = useReports([
+    { names: ['safe'], filter: { from: day, until: day, currency } },
+  ])
+  const [, heldMinor = 0] = rowsOf(page, 'safe')[0]?.map(Number) ?? []
+  return (
+    <fieldset className="flex flex-wrap items-center gap-x-5">
+      <legend className="text-label">{text.payment}</legend>
+      {(['transfer', 'cash'] as const).map(option => (
+        <label key={option} className="flex min-h-8 items-center gap-2">
+          <input
+            type="radio"
+            name="paidBy"
+            className="size-4 accent-accent-fill"
+            checked={way === option}
+            onChange={() => onWay(option)}
+          />
+          {text.ways[option]}
+        </label>
+      ))}
+      {page && (
+        <p className={dueMinor > Math.max(0, heldMinor) ? 'text-warn' : 'text-ink-soft'}>
+          {text.safeHolds(moneyText(heldMinor, currency))}
+        </p>
+      )}
+    </fieldset>
   )
 }

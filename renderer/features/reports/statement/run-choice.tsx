@@ -9,12 +9,8 @@ import { TextField } from '../../../ui/field'
 import { reveal } from '../../../ui/reveal'
 import { statementText } from '../../../ui/text/later'
 import { marked } from '../rules/choices'
-import { useTelling } from '../use-venue'
-import type { SettlementRun, SettlementsByEvent } from './runs'
-import { promotersOf } from './sheet'
-import { startOf } from './tables'
-import { useCancelled } from './use-cancelled'
-import { useRunWords } from './use-run-words'
+import { promotersOf, type SettlementRun, type SettlementsByEvent } from './runs'
+import { useDates } from './use-dates'
 
 const text = statementText.choice
 /** The maximum number of productions listed; the rest can be found by searching. */
@@ -29,7 +25,7 @@ interface Ticks {
 
 /** A checklist of productions that expand to show their dates. Selected productions stay listed regardless of the search text. */
 export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly SettlementRun[] }) {
-  const runWords = useRunWords()
+  const dates = useDates()
   const [typed, setTyped] = useState('')
   const found = runs.filter(({ lines }) =>
     answersTo(typed, [lines[0]?.event, ...promotersOf(lines)].join(' ')),
@@ -41,7 +37,7 @@ export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Settlemen
       <TextField label={text.label} placeholder={text.hint} value={typed} onValue={setTyped} />
       <div className={chosen.size > 0 ? 'max-h-44 overflow-y-auto' : 'max-h-[55vh] overflow-y-auto'}>
         {[...new Set([...found.slice(0, mostListed), ...ticked])].map(run => (
-          <RunRow key={run.productionId} run={run} words={runWords(run.lines)} {...ticks} />
+          <RunRow key={run.productionId} run={run} dates={dates} {...ticks} />
         ))}
         {found.length === 0 && <p className="text-ink-faint">{text.none}</p>}
         {found.length > mostListed && <p className="text-ink-faint">{text.more}</p>}
@@ -50,17 +46,11 @@ export function RunChoice({ runs, ...ticks }: Ticks & { runs: readonly Settlemen
   )
 }
 
-function RunRow({
-  run: { lines, due },
-  words,
-  settled,
-  changed,
-  chosen,
-  onChosen,
-}: Ticks & { run: SettlementRun; words: string }) {
+function RunRow(props: Ticks & { run: SettlementRun; dates: ReturnType<typeof useDates> }) {
+  const { run, dates, settled, changed, chosen, onChosen } = props
+  const { lines, due } = run
   const [isOpen, setOpen] = useState(false)
-  const told = useTelling()
-  const { markOf } = useCancelled()
+  const { runWords, startOf, markOf } = dates
   const ticked = lines.filter(line => chosen.includes(line.eventId)).length
   const without = (gone: readonly SettlementLine[]) =>
     chosen.filter(id => gone.every(line => line.eventId !== id))
@@ -74,7 +64,7 @@ function RunRow({
     <div className="wrap-anywhere border-line border-t py-1">
       <div ref={ticked > 0 && !isOpen ? reveal : undefined}>
         <CheckBox
-          label={marked(words, lines.every(markOf) ? lines.map(markOf)[0] : undefined)}
+          label={marked(runWords(lines), lines.every(markOf) ? lines.map(markOf)[0] : undefined)}
           checked={ticked > 0}
           onChecked={is => onChosen(is ? [...chosen, ...due] : without(lines))}
         />
@@ -98,7 +88,7 @@ function RunRow({
           {lines.map(line => (
             <CheckBox
               key={line.eventId}
-              label={marked([startOf(line, told), ...mark(line.eventId)].join(' · '), markOf(line))}
+              label={marked([startOf(line), ...mark(line.eventId)].join(' · '), markOf(line))}
               checked={chosen.includes(line.eventId)}
               onChecked={is => onChosen(is ? [...chosen, line.eventId] : without([line]))}
             />

@@ -1,23 +1,41 @@
 import { type ReactNode, useState } from 'react'
+import type { LastDrawerNumbers } from '#shared/drawers/last-numbers'
 import {
+  draftOf,
+  hasNews,
   mostSettled,
+  type Settlement,
   type SettlementDraft,
   type SettlementLine,
   scopeOf,
   settlementsByEvent,
 } from '#shared/drawers/settlement'
+import { statementIn, statementQuestion } from '#shared/drawers/statement'
+import { useTerminal } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
+import { FailureCallout } from '../../../ui/failure-callout'
 import { statementText as text } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { unsavedDrafts } from '../../../ui/use-unsaved'
+import { PaperNumbersFirst } from '../../drawers/paper-numbers-form'
+import { Answer } from '../answer'
 import { useChoices } from '../filter/use-choices'
 import { useAsked } from '../use-asked'
-import { type Closed, DraftSheet } from './draft-sheet'
+import { useReports } from '../use-reports'
+import { CloseForm } from './close-form'
 import { RunChoice } from './run-choice'
 import { dealOf, guaranteedBeside, runsOf } from './runs'
+import { Sheet } from './sheet'
 import { CostFields, TermsFields } from './terms-fields'
-import { blankTerms, type TypedTerms } from './typed-terms'
+import { blankTerms, readTerms, type TypedTerms } from './typed-terms'
+
+/** The venue's closed settlements. */
+export interface Closed {
+  settlements: readonly Settlement[]
+  last?: LastDrawerNumbers | undefined
+  letterhead: readonly string[]
+}
 
 interface SettlingProps {
   closed: Closed
@@ -100,5 +118,49 @@ export function Settling({ closed, lines, currency, changed, isHidden, onClosed,
         {children}
       </div>
     </div>
+  )
+}
+
+interface DraftProps extends Pick<SettlingProps, 'closed' | 'currency' | 'onClosed'> {
+  eventIds: readonly string[]
+  before: readonly Settlement[]
+  typed: TypedTerms
+}
+
+/** Previews the settlement for these events using the terms entered, and shows the form for closing it. */
+function DraftSheet({ closed, eventIds, before, currency, typed, onClosed }: DraftProps) {
+  const { pages: [page] = [], state, isOld } = useReports([statementQuestion(eventIds, currency)])
+  const venue = useTerminal(({ welcome }) => welcome?.venueName) ?? ''
+  // Kept here because the form unmounts while a term is only partly typed.
+  const [way, onWay] = useState<Settlement['paidBy']>()
+  if (!page) return <FailureCallout state={state} />
+  const { settlements, last, letterhead } = closed
+  const { sales, ...figures } = statementIn(page)
+  const terms = readTerms(typed, currency, before[0])
+  const lacksTerms = typeof terms === 'string'
+  const choice = { eventIds, currency, ...figures, last }
+  const draft = draftOf(settlements, choice, lacksTerms ? { shareBasisPoints: 0 } : terms)
+  if (!draft) return null
+  return (
+    <>
+      <FailureCallout state={state} />
+      <Answer isOld={isOld}>
+        {before.length > 0 && (
+          <p className="text-ink-soft">
+            {hasNews(draft)
+              ? text.changedSince(draft.number)
+              : text.unchangedSince(draft.number, before.at(-1)?.supplement ?? 0)}
+          </p>
+        )}
+        <Sheet of={draft} {...{ before, venue, letterhead, sales, lacksTerms }}>
+          {lacksTerms && <p className="text-warn print:hidden">{text.terms[terms]}</p>}
+          {!lacksTerms && !isOld && hasNews(draft) && (
+            <PaperNumbersFirst>
+              <CloseForm {...{ draft, before, eventIds, way, onWay, onClosed }} dates={figures.now} />
+            </PaperNumbersFirst>
+          )}
+        </Sheet>
+      </Answer>
+    </>
   )
 }

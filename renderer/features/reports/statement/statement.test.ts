@@ -1,10 +1,8 @@
 import { expect, it } from 'vitest'
 import { changedSettlements, draftOf, lineOf, type Settlement } from '#shared/drawers/settlement'
 import type { SettlementTerms } from '#shared/drawers/terms'
-import { isGuaranteePaid, stepsToDue } from './calculation'
-import { placesIn } from './places'
-import { runInWords } from './run-words'
-import { dealOf, guaranteedBeside, runsOf } from './runs'
+import { isGuaranteePaid, placesIn, stepsToDue } from './calculation'
+import { dealOf, guaranteedBeside, runInWords, runsOf } from './runs'
 import { blankTerms, readTerms, type TypedTerms } from './typed-terms'
 
 const read = (typed: Partial<TypedTerms>) => readTerms({ ...blankTerms, ...typed }, 'EUR')

@@ -23,7 +23,6 @@ export const booksText: Catalogue['booksText'] = {
     paidOut: 'Ausgezahlt',
     donated: 'Gespendet',
     valueOfRow: 'Wert',
-    receivable: 'Offener Betrag',
     worth: 'Warenkorbwert',
     soldAt: 'Datum',
     what: 'Beschreibung',

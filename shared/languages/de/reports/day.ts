@@ -204,7 +204,6 @@ export const accountsText: Catalogue['accountsText'] = {
   },
   severalFiles: files =>
     `Das Programm begrenzt die Zeilen einer Datei, daher enthält das Archiv ${files} Dateien. Importieren Sie jede.`,
-  total: 'Summe',
   months: {
     title: 'Monatsabschluss',
     about:

@@ -36,7 +36,6 @@ export const booksText = {
     donated: 'Donated',
     leftOfRefunds: 'From refunds',
     valueOfRow: 'Value',
-    receivable: 'Amount owed',
     worth: 'Basket value',
     soldAt: 'Date',
     seller: 'Cashier',

@@ -214,7 +214,6 @@ export const accountsText = {
   },
   severalFiles: (files: number) =>
     `The accounting software limits the lines per file, so the archive contains ${files} files. Import each of them.`,
-  total: 'Total',
   months: {
     title: 'Closed months',
     about:

@@ -1,6 +1,6 @@
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { asOneFile } from './one-file'
+import { asOneFile } from './save-books'
 
 const first = { name: 'books_1.csv', csv: 'Gebühren,£1\r\n' } as const
 const second = { name: 'books_2.csv', csv: 'Łódź,2\r\n' } as const

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react'
 import { CopyState } from './copy-state'
-import { daysOf, type ReportPeriod } from './rules/days'
-import { openingPeriod } from './rules/opening'
+import { daysOf, plusDays, type ReportPeriod } from './rules/days'
 import { useAsked } from './use-asked'
 import { rowsOf, useReports } from './use-reports'
 import { useVenueMoment } from './use-venue'
@@ -28,4 +27,23 @@ export function OnDayWithSales(props: {
   ) : (
     <CopyState state={{ phase: 'opening' }} />
   )
+}
+
+/**
+ * The last day with sales on or before the `usual` day, as a named period if possible. Falls back to today if there have
+ * been sales today.
+ */
+export function openingPeriod(
+  usual: 'today' | 'yesterday',
+  daysWithSales: readonly string[],
+  today: string,
+): ReportPeriod {
+  const { until } = daysOf(usual, today)
+  const last = daysWithSales
+    .filter(day => day <= until)
+    .sort()
+    .at(-1)
+  if (last === undefined) return daysWithSales.includes(today) ? 'today' : usual
+  if (last === until) return usual
+  return last === plusDays(today, -1) ? 'yesterday' : { from: last, until: last }
 }

@@ -1,9 +1,8 @@
 import type { ComponentType } from 'react'
 import type { ReportName } from '#shared/reports/reports'
 import { reportsText, visitorsText } from '../../ui/text/later'
-import { listAddress } from './audience/list-address'
 import { receivablesSpec } from './receivables/spec'
-import type { ReportSelection } from './rules/asked'
+import { listAddress, type ReportSelection } from './rules/asked'
 import type { NamedPeriod } from './rules/days'
 import type { ReportRow } from './rules/table'
 

@@ -1,10 +1,9 @@
 import { useMemo } from 'react'
 import { Callout } from '../../ui/banner'
 import { reportsText } from '../../ui/text/later'
-import { ChartCard } from './charts/chart-card'
+import { ChartCard } from './charts/chart'
 import { chartOf } from './charts/chart-data'
 import { FilterBar } from './filter/filter-bar'
-import { TicketField } from './filter/ticket-field'
 import { useChoices } from './filter/use-choices'
 import { NothingToShow } from './nothing-to-show'
 import { useOpenPage } from './open-page'
@@ -12,7 +11,7 @@ import { type PlainReport, reportPages, usualPeriod } from './pages'
 import { TableFrame } from './report-frame'
 import { filterOf, ofWholeVenue } from './rules/asked'
 import { chosenIn, marksIn } from './rules/choices'
-import { narrowedTo } from './rules/narrowed'
+import { subjectOf } from './rules/narrowed'
 import { periodText } from './rules/period-text'
 import { shownIn } from './rules/shown'
 import { useAsked } from './use-asked'
@@ -52,9 +51,7 @@ export function ReportPage() {
     [name, plan, rows, until, told, chartLink, choices],
   )
   const days = isOfNow ? reportsText.filter.asItStands : periodText(period, today)
-  const when = [label, asked.eventType, spec.choosesTicket && asked.ticket, ...narrowedTo(asked), days]
-    .filter(Boolean)
-    .join(' · ')
+  const when = subjectOf({ event: label, ticket: spec.choosesTicket && asked.ticket, days }, asked)
   return (
     <TableFrame
       {...{ reading, page, name, told, when, chart }}
@@ -64,13 +61,13 @@ export function ReportPage() {
       meanings={name === 'orders' && asked.method ? ofPayments : undefined}
       filter={
         <FilterBar
-          {...{ asked, today, choices, currency: page?.currency }}
+          asked={asked}
+          currency={page?.currency}
           onAsk={ask}
           isOfVenue={spec.isOfVenue}
           usual={isOfNow ? 'none' : usual}
-        >
-          {spec.choosesTicket && <TicketField asked={asked} onAsk={ask} />}
-        </FilterBar>
+          choosesTicket={spec.choosesTicket}
+        />
       }
       empty={
         <NothingToShow

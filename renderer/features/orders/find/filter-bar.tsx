@@ -1,14 +1,12 @@
 import { useState } from 'react'
-import { dayNumber, dayText } from '#shared/base/business-day'
 import { filterMethod, filterStatus, isFiltering, type OrderFilter } from '#shared/orders/order-filter'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { dayAndYear, dayKey, performanceName } from '../../../ui/dates'
+import { dayKey, performanceName } from '../../../ui/dates'
+import { isDay, PastDayField } from '../../../ui/past-day-field'
 import { Select } from '../../../ui/select'
 import { ordersText } from '../../../ui/text/later'
-import { TypedDay } from '../../../ui/typed-day'
-import { readTyped } from '../../../ui/typed-moment'
 import { useRead } from '../../../ui/use-latest'
 import { filterBy, useFinding } from './finding'
 
@@ -54,7 +52,7 @@ export function FilterBar() {
         ...performances.filter(({ group }) => group === text.past).reverse(),
       ])}
       <DayFilter {...day('from')} />
-      <DayFilter {...day('until')} least={filter.from} />
+      <DayFilter {...day('until')} first={filter.from ?? ''} />
       {choice(
         'method',
         filterMethod.options.map(value => ({ value, label: ordersText.methods[value] })),
@@ -70,39 +68,30 @@ export function FilterBar() {
   )
 }
 
-/** Orders lie in the past, so `Sat` and `26 Dec` mean the latest such day. */
-function readDay(typed: string, today: string): string | undefined {
-  const days = [0, 6, 365].map(daysAgo =>
-    readTyped(typed, `${dayText(dayNumber(today) - daysAgo)}T00:00`, `${today}T00:00`)?.slice(0, 10),
-  )
-  return days.find(day => day && day <= today) ?? days[0]
-}
-
 /** Text that is not a date stays in the field with a message, and does not filter the list. */
 function DayFilter(props: {
   label: string
   day: string | undefined
   today: string
-  least?: string | undefined
+  first?: string
   onDay(day: string | undefined): void
 }) {
-  const { label, day, today, least = '', onDay } = props
+  const { label, day, today, first, onDay } = props
   const [invalid, setInvalid] = useState('')
   const [isTyping, setTyping] = useState(false)
-  const problem = day ? day < least && text.beforeFrom : invalid && text.noDay
+  const problem = day ? day < (first ?? '') && text.beforeFrom : invalid && text.noDay
   return (
-    <TypedDay
+    <PastDayField
       label={label}
       placeholder={text.any}
       value={day ?? invalid}
-      written={day ? dayAndYear(`${day}T12:00Z`, 'UTC') : invalid}
-      day={day ?? ''}
-      read={typed => readDay(typed, today)}
+      today={today}
+      first={first}
       error={(!isTyping && problem) || undefined}
       onValue={value => {
-        const isDay = value === readDay(value, today)
-        setInvalid(isDay ? '' : value)
-        if (isDay || day) onDay(isDay ? value : undefined)
+        const isValid = isDay(value, today)
+        setInvalid(isValid ? '' : value)
+        if (isValid || day) onDay(isValid ? value : undefined)
       }}
       onKeyDown={({ key }) => setTyping(key !== 'Enter')}
       onBlur={() => setTyping(false)}

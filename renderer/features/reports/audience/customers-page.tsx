@@ -9,11 +9,18 @@ import { NothingToShow } from '../nothing-to-show'
 import { useOpenPage } from '../open-page'
 import { TableFrame } from '../report-frame'
 import { chosenIn } from '../rules/choices'
-import { narrowedTo } from '../rules/narrowed'
+import { subjectOf } from '../rules/narrowed'
 import { periodText } from '../rules/period-text'
 import { moneyText } from '../rules/value-text'
-import { ConditionField, useSpendField } from './condition-fields'
-import { byAbsence, byConsent, byLastVisit, byVisits, conditionsText } from './conditions'
+import {
+  byAbsence,
+  byConsent,
+  byLastVisit,
+  byVisits,
+  ConditionField,
+  conditionsText,
+  useSpendField,
+} from './conditions'
 import { Mailing } from './mailing'
 import { customerOf, type List, useList } from './use-list'
 
@@ -23,12 +30,10 @@ export function CustomersPage() {
   const [isBest, isLapsed] = [path === 'audience', path === 'not-back']
   const list = useList(isBest ? { leastSpentMinor: 1 } : isLapsed ? { awayMonths: 6 } : {}, !isLapsed)
   const { asked, onAsk, today, period, answer, rows, sums, told } = list
-  const choices = useChoices()
+  const { label } = chosenIn(useChoices(), asked)
   const conditions = answer && !isBest ? conditionsText(list.who, answer.currency) : []
-  const event = [chosenIn(choices, asked).label, ...conditions].filter(Boolean).join(' · ')
-  const when = [event, asked.eventType, ...narrowedTo(asked), periodText(period, today)]
-    .filter(Boolean)
-    .join(' · ')
+  const event = [label, ...conditions].filter(Boolean).join(' · ')
+  const when = subjectOf({ event, days: periodText(period, today) }, asked)
   const isPartial = rows.length < sums.total
   return (
     <TableFrame
@@ -40,7 +45,7 @@ export function CustomersPage() {
       hrefOf={customerOf}
       filter={
         <FilterBar
-          {...{ asked, onAsk, today, choices }}
+          {...{ asked, onAsk }}
           currency={answer?.currency}
           usual={isLapsed ? 'none' : 'everything'}
         />

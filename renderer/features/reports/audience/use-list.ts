@@ -2,12 +2,11 @@ import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import type { CustomerFilter } from '#shared/reports/audience'
 import { personPath } from '../../../ui/paths'
-import { filterOf, type ReportSelection } from '../rules/asked'
+import { conditionsIn, filterOf, listAddress, type ReportSelection } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
 import { useAsked } from '../use-asked'
 import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
-import { conditionsIn, listAddress } from './list-address'
 
 /** Limit the initial rows: a large venue has tens of thousands of customers, which would make every filter change slow. */
 const shownAtFirst = 1_000

@@ -1,13 +1,15 @@
 import type { EChartsType } from 'echarts/core'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
+import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
+import { reportsText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
+import { FigureName } from '../figure-name'
 import type { Points } from './chart-data'
-import { ChartTable } from './chart-table'
 import { init } from './echarts'
 import { useLook } from './look'
-import { optionOf } from './options'
+import { notesOf, optionOf, pointText } from './options'
 
 /** The browser lays a page out for printing without waiting for scripts, so CSS scales the existing chart to fit. */
 const onPaper = classes(
@@ -80,5 +82,71 @@ export function Chart({ data, height }: { data: Points; height: number }) {
       />
       <ChartTable data={data} />
     </div>
+  )
+}
+
+/** A chart's points for screen readers, with everything that its tooltips say. */
+function ChartTable({ data }: { data: Points }) {
+  return (
+    <div className="sr-only select-none print:hidden">
+      <table aria-label={reportsText.chart.table(data.figure)}>
+        <tbody>
+          {[...data.points.entries()].map(([n, point]) => (
+            <tr key={n}>
+              <th scope="row">{point.label}</th>
+              <td>{[pointText(data, point), ...notesOf(data, point)].join(', ')}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** In pixels: a chart's height, and the height per bar when there are few bars. */
+const chartHeight = 190
+const barHeight = 32
+
+/** A chart under the name of its figure. */
+export function ChartCard({ chart, aside, note }: { chart: Points; aside?: ReactNode; note?: ReactNode }) {
+  const bars = chart.points.length
+  const height =
+    chart.as === 'bars' ? Math.max(bars * 19, Math.min(chartHeight, bars * barHeight)) : chartHeight
+  return (
+    <Card className="min-w-0 shrink-0 gap-2 px-4 py-3 print:break-inside-avoid print:shadow-none">
+      <header className="flex items-center gap-3">
+        <h2 className="shrink-0 text-panel">
+          <FigureName name={chart.figure} />
+        </h2>
+        <p className="grow text-ink-faint text-meta">{chart.cut}</p>
+        {aside}
+      </header>
+      {note}
+      <Chart data={chart} height={height} />
+    </Card>
+  )
+}
+
+/** The names of the main series and of the comparison series. */
+export interface ChartLegendProps {
+  now: string
+  before: string
+  target?: string | undefined
+}
+
+export function Legend({ now, before, target }: ChartLegendProps) {
+  return (
+    <p className="flex min-w-0 items-center gap-1.5 text-ink-faint text-meta [print-color-adjust:exact]">
+      <span aria-hidden className="size-2.5 shrink-0 rounded-[3px] bg-accent-fill" />
+      <span className="truncate print:whitespace-normal">{now}</span>
+      <span aria-hidden className="ml-1.5 size-2.5 shrink-0 rounded-[3px] bg-line-control" />
+      <span className="truncate print:whitespace-normal">{before}</span>
+      {target && (
+        <>
+          <span aria-hidden className="ml-1.5 size-2.5 shrink-0 rounded-[3px] bg-ok" />
+          {target}
+        </>
+      )}
+    </p>
   )
 }

@@ -43,6 +43,3 @@ export function useLook(): ChartTheme {
   }, [])
   return look
 }
-
-/** An axis that shows only its labels. */
-export const hiddenAxis = { axisLine: { show: false }, axisTick: { show: false }, splitLine: { show: false } }

@@ -1,3 +1,4 @@
+import { Dialog } from '@base-ui/react/dialog'
 import { Menu } from '@base-ui/react/menu'
 import {
   ChartColumn,
@@ -15,24 +16,25 @@ import { languageFor } from '#shared/base/venue-languages'
 import type { ExportWords } from '#shared/languages/index'
 import type { ReportPage } from '#shared/reports/contract'
 import { parquetOf } from '#shared/reports/report-parquet'
-import { exportedDay } from '#shared/reports/report-sheet'
+import { type ExportableReport, exportedDay, sheetOf } from '#shared/reports/report-sheet'
 import type { ReportName } from '#shared/reports/reports'
 import { useTerminal } from '../../../stores/terminal'
 import type { DesktopBridge } from '../../../transport/message-port'
 import { dayAndYear, dayKey } from '../../../ui/dates'
 import { saveFile } from '../../../ui/documents'
+import { floatingLook } from '../../../ui/floating-look'
 import { MenuPanel, menuItemLook } from '../../../ui/menu'
 import { catalogueOf, language } from '../../../ui/text/language'
 import { booksText, exportText, reportsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import type { ChartLegendProps } from '../charts/chart'
 import type { Points } from '../charts/chart-data'
-import type { ChartLegendProps } from '../charts/legend'
 import { useChoices } from '../filter/use-choices'
 import { useOpenPage } from '../open-page'
 import type { ReportSelection } from '../rules/asked'
 import { marksIn } from '../rules/choices'
 import type { Days } from '../rules/days'
-import { narrowedTo } from '../rules/narrowed'
+import { narrowedTo, subjectOf } from '../rules/narrowed'
 import type { ReportRow } from '../rules/table'
 import type { ValueFormatContext } from '../rules/value-text'
 import { useSorted } from '../table/use-sorted'
@@ -40,9 +42,7 @@ import { useAsked } from '../use-asked'
 import { rowsOf } from '../use-reports'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
-import { MakingPdf } from './making-pdf'
 import { pictureOf } from './picture'
-import { workbookOf } from './workbook'
 
 export interface ExportMenuProps {
   page: ReportPage
@@ -96,11 +96,14 @@ export function ExportMenu(props: ExportMenuProps) {
   const about = [event, asked.eventType, ...narrowedTo(asked, exportText.filters.narrowed)]
     .filter(Boolean)
     .join(' ')
+  /** A picture or a PDF is named after the page, and a table after its report. */
+  const fileName = (ending: FileEnding) =>
+    fileNameOf(
+      { name: ending === 'png' || ending === 'pdf' ? pageName : name, event: about, days, readOn },
+      ending,
+    )
   const { state, run: save } = useAction(async (ending: FileEnding, content: BlobPart | Promise<BlobPart>) =>
-    saveFile(
-      await content,
-      fileNameOf({ name: ending === 'png' ? pageName : name, event: about, days, readOn }, ending),
-    ),
+    saveFile(await content, fileName(ending)),
   )
   const csv = async () => csvOf(name, rows, await report())
   const parquet = async () => parquetOf(await report())
@@ -119,7 +122,7 @@ export function ExportMenu(props: ExportMenuProps) {
     await menuClosed()
     await painted()
     const pdf = await pageAsPdf().finally(() => setMaking(false))
-    if (pdf) saveFile(pdf, fileNameOf({ name: pageName, event: about, days, readOn }, 'pdf'))
+    if (pdf) saveFile(pdf, fileName('pdf'))
   }
   return (
     <>
@@ -171,5 +174,31 @@ function subjectIn(
   const period = days
     ? `${exportedDay(days.from, books)} – ${exportedDay(days.until, books)}`
     : filters.asItStands
-  return [event, asked.eventType, ...narrowedTo(asked, filters.narrowed), period].filter(Boolean).join(' · ')
+  return subjectOf({ event, days: period }, asked, filters.narrowed)
+}
+
+/**
+ * Covers the page while a PDF is generated. A long PDF blocks the window, and clicks made in the meantime must not take
+ * effect afterwards.
+ */
+function MakingPdf() {
+  return (
+    <Dialog.Root open modal="trap-focus">
+      <Dialog.Portal>
+        <Dialog.Backdrop className="fixed inset-0 z-20 cursor-wait bg-veil print:hidden" />
+        <Dialog.Popup
+          data-own-keys
+          className={`${floatingLook} -translate-x-1/2 fixed top-20 left-1/2 z-30 px-5 py-4 outline-none print:hidden`}
+        >
+          <Dialog.Title className="text-panel">{text.makingPdf}</Dialog.Title>
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+/** A report's table as an XLSX file. The writer library is loaded on demand. */
+async function workbookOf(report: ExportableReport): Promise<Blob> {
+  const { default: writeWorkbook } = await import('write-excel-file/universal')
+  return writeWorkbook([sheetOf(report)]).toBlob()
 }

@@ -1,6 +1,6 @@
+import type { ChartLegendProps } from '../charts/chart'
 import type { Points } from '../charts/chart-data'
 import { init } from '../charts/echarts'
-import type { ChartLegendProps } from '../charts/legend'
 import { type ChartTheme, readLook } from '../charts/look'
 import { optionOf } from '../charts/options'
 

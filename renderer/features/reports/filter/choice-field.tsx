@@ -1,11 +1,12 @@
 import { Combobox } from '@base-ui/react/combobox'
 import { ChevronDown, X } from 'lucide-react'
-import { useLayoutEffect, useRef, useState } from 'react'
+import { useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { answersTo } from '#shared/base/folded'
 import { classes } from '../../../ui/classes'
 import { controlLook } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { reportsText } from '../../../ui/text/later'
+import { useChoices } from './use-choices'
 
 /** The maximum number of choices listed. The rest can be found by typing. */
 const mostListed = 60
@@ -109,3 +110,24 @@ export function ChoiceField({ label, none, choices, id, onId, isShort }: ChoiceF
 
 const buttonLook =
   'absolute inset-y-0 right-0 grid w-8 place-items-center rounded-control text-ink-faint outline-offset-0 hover:text-ink'
+
+/** Chooses one of the venue's productions. */
+export function ProductionField(props: {
+  label: string
+  /** The text shown while no production is selected. */
+  none: string
+  /** Limits the list to these productions. */
+  among?: readonly { productionId: string }[]
+  productionId: string | undefined
+  onProduction(productionId: string | undefined): void
+}) {
+  const { among, productionId, onProduction, ...field } = props
+  const { productions } = useChoices()
+  const choices = useMemo(() => {
+    const offered = new Set((among ?? productions).map(({ productionId }) => productionId))
+    return productions
+      .map(({ productionId: id, name, when, label }) => ({ id, name, when, label }))
+      .filter(({ id }) => offered.has(id))
+  }, [productions, among])
+  return <ChoiceField {...field} choices={choices} id={productionId} onId={onProduction} />
+}

@@ -2,9 +2,8 @@ import { useLayoutEffect, useRef, useState } from 'react'
 import { classes } from '../../../ui/classes'
 import { dayAndYear } from '../../../ui/dates'
 import { floatingLook } from '../../../ui/floating-look'
+import { isDay, PastDayField } from '../../../ui/past-day-field'
 import { reportsText } from '../../../ui/text/later'
-import { TypedDay } from '../../../ui/typed-day'
-import { readLastDay, readPastDay } from '../rules/past-day'
 import { useVenueMoment } from '../use-venue'
 
 export interface DayFieldProps {
@@ -18,7 +17,7 @@ export interface DayFieldProps {
 }
 
 const text = reportsText.filter.refused
-const written = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
+const written = (day: string) => dayAndYear(day, 'UTC')
 
 /**
  * A date field that accepts days up to today. Invalid input leaves the page unchanged. The error appears on Enter, on
@@ -33,21 +32,18 @@ export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldPro
   const field = useRef<HTMLDivElement>(null)
   useStopOnce(field, refused && !refused.isSaid ? say : undefined)
   function problemOf(next: string) {
-    if (readPastDay(next, today) !== next) return text.noDay
+    if (!isDay(next, today)) return text.noDay
     if (next > today) return text.toCome(written(next))
     return next < least ? text.beforeFirst(written(next)) : undefined
   }
   return (
     <div ref={field} className="relative w-40">
-      <TypedDay
+      <PastDayField
         label={label}
         labelShown={false}
         value={day}
-        written={written(day)}
-        read={typed => (least ? readLastDay(typed, today, least) : readPastDay(typed, today))}
-        day={day}
-        least={least}
-        most={today}
+        today={today}
+        first={least || undefined}
         aria-invalid={refused?.isSaid}
         onValue={next => {
           const why = problemOf(next)

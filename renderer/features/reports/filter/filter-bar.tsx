@@ -1,28 +1,33 @@
+import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { terminal } from '../../../transport'
 import { Select } from '../../../ui/select'
 import { named } from '../../../ui/text'
 import { reportsText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
 import type { ReportSelection } from '../rules/asked'
 import { chosenIn } from '../rules/choices'
 import type { NamedPeriod } from '../rules/days'
-import { ChoiceField } from './choice-field'
+import { narrowedTo } from '../rules/narrowed'
+import { useVenueMoment } from '../use-venue'
+import { ChoiceField, ProductionField } from './choice-field'
 import { CurrencyField } from './currency-field'
-import { Narrowed } from './narrowed'
 import { PeriodField } from './period-field'
-import { ProductionField } from './production-field'
-import type { ReportFilterChoices } from './use-choices'
+import { useChoices } from './use-choices'
 
-export interface FilterBarProps {
-  choices: ReportFilterChoices
+interface AskingProps {
   asked: ReportSelection
   onAsk(asked: ReportSelection): void
+}
+
+interface FilterBarProps extends AskingProps {
   /** The default period; `none` if the report does not depend on one. */
   usual: NamedPeriod | 'none'
-  today: string
   /** The page's currency. */
   currency: string | undefined
   /** The page has no production filter. */
   isOfVenue?: boolean | undefined
+  choosesTicket?: boolean | undefined
   children?: ReactNode
 }
 
@@ -30,17 +35,11 @@ const text = reportsText.filter
 const all = ''
 
 /** Selects the page's days, production, date and currency. Every selection is stored in the URL. */
-export function FilterBar({
-  asked,
-  onAsk,
-  usual,
-  today,
-  currency,
-  choices,
-  isOfVenue,
-  children,
-}: FilterBarProps) {
-  const { productions, types, currencies } = choices
+export function FilterBar(props: FilterBarProps) {
+  const { asked, onAsk, usual, currency, isOfVenue, choosesTicket, children } = props
+  const { day: today } = useVenueMoment()
+  const choices = useChoices()
+  const { types, currencies } = choices
   const { production } = chosenIn(choices, asked)
   const { eventType: _type, ...anyType } = asked
   const { productionId: _production, eventId: _event, priceKey: _price, ...anyProduction } = anyType
@@ -62,7 +61,6 @@ export function FilterBar({
         <ProductionField
           label={text.production}
           none={text.allProductions}
-          productions={productions}
           productionId={production?.productionId}
           onProduction={productionId => onAsk({ ...anew, ...(productionId && { productionId }) })}
         />
@@ -95,7 +93,49 @@ export function FilterBar({
       )}
       <CurrencyField currency={currency ?? ''} currencies={currencies} />
       <Narrowed asked={asked} onAsk={onAsk} />
+      {choosesTicket && <TicketField asked={asked} onAsk={onAsk} />}
       {children}
     </fieldset>
+  )
+}
+
+/** Shows the filters that were set by clicking a row in another report, and lets the user clear them. */
+function Narrowed({ asked, onAsk }: AskingProps) {
+  const { seller: _seller, terminalId: _till, method: _method, priceKey: _price, ...others } = asked
+  const { weekday: _weekday, hour: _hour, extra: _extra, ...ofRun } = others
+  const { zone: _zone, priceName: _name, playsOn: _day, seat: _seat, ...wider } = ofRun
+  const chips = narrowedTo(asked)
+  if (chips.length === 0) return null
+  return (
+    <button
+      type="button"
+      title={text.narrowed.clear}
+      onClick={() => onAsk(wider)}
+      className="inline-flex h-8 items-center gap-1.5 rounded-control bg-accent-soft px-3 text-accent text-label hover:bg-hover"
+    >
+      <span className="sr-only">{text.narrowed.clear}: </span>
+      {chips.join(', ')}
+      <X size={14} aria-hidden />
+    </button>
+  )
+}
+
+/** Selects one of the upcoming events' ticket types by name. */
+function TicketField({ asked, onAsk }: AskingProps) {
+  const { ticket = all, ...anyTicket } = asked
+  const { answer } = useRead(() => terminal.events.lists())
+  const inUse = answer?.ticketTypes.filter(({ events }) => events > 0).map(({ name }) => name) ?? []
+  // A link can specify a ticket type that is no longer on sale for any event.
+  const names = [...new Set([all, ...inUse, ticket])]
+  return (
+    <div className="w-44">
+      <Select
+        label={text.ticket}
+        labelShown={false}
+        value={ticket}
+        options={names.map(name => ({ value: name, label: name === all ? text.allTickets : named(name) }))}
+        onValue={name => onAsk(name === all ? anyTicket : { ...asked, ticket: name })}
+      />
+    </div>
   )
 }

@@ -6,12 +6,22 @@ import type { ReportName } from '#shared/reports/reports'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
 import { booksText, overviewText } from '../../../ui/text/later'
+import { Chart, Legend } from '../charts/chart'
 import { FigureName } from '../figure-name'
 import { addressOf, type ReportSelection } from '../rules/asked'
 import { changeOf } from '../rules/compare'
 import { columnName, columnOf, sumOf } from '../rules/table'
-import { moneyText, shareText, type ValueFormatContext, valueText } from '../rules/value-text'
+import {
+  moneyText,
+  monthText,
+  shareText,
+  type ValueFormatContext,
+  valueText,
+  wholeMoneyText,
+} from '../rules/value-text'
 import { rowsOf } from '../use-reports'
+import { TargetsButton } from './targets-form'
+import type { OverviewFigures } from './use-overview'
 
 const text = overviewText.figures
 
@@ -123,5 +133,38 @@ function Change({ share }: { share: number | undefined }) {
       <Arrow size={12} aria-hidden className="mr-0.5 -mt-0.5 inline" />
       {share > mostShown ? `> ${shareText(mostShown)}` : shareText(share)}
     </span>
+  )
+}
+
+/** The period's sales, compared with the earlier period and with the venue's target. */
+export function SalesCard(props: OverviewFigures) {
+  const { now, earlier, told, running, legend, targets, readTargets, isWholeVenue, filter } = props
+  if (!now || !running) return null
+  const { chart, targetMinor = 0, missingOn } = running
+  const isMissed = missingOn && Object.values(targets ?? {}).some(Boolean)
+  return (
+    <Card className="min-w-0 grow basis-0 gap-1 px-4 pt-3 pb-2 print:break-inside-avoid print:shadow-none">
+      <SalesFigures {...{ now, earlier, told }} />
+      <Chart data={chart} height={136} />
+      <footer className="flex flex-wrap items-center justify-between gap-x-3">
+        {legend && <Legend {...legend} />}
+        {targets && isWholeVenue && (
+          <p className="ml-auto flex items-center gap-2 text-ink-soft text-meta">
+            {targetMinor > 0 &&
+              overviewText.target.reached(
+                shareText(totalOf(now, 'overview', 'net') / targetMinor),
+                wholeMoneyText(targetMinor, now.currency),
+              )}
+            {isMissed && overviewText.target.missing(monthText(missingOn))}
+            <TargetsButton
+              targets={targets}
+              currency={now.currency}
+              day={filter.until}
+              onChanged={readTargets}
+            />
+          </p>
+        )}
+      </footer>
+    </Card>
   )
 }

@@ -6,12 +6,11 @@ import { useChoices } from '../filter/use-choices'
 import { ReportFrame } from '../report-frame'
 import { chosenIn } from '../rules/choices'
 import { baselines } from '../rules/compare'
-import { narrowedTo } from '../rules/narrowed'
+import { subjectOf } from '../rules/narrowed'
 import { periodText } from '../rules/period-text'
 import { useAsked } from '../use-asked'
 import { useVenueMoment } from '../use-venue'
-import { Balances } from './figures'
-import { SalesCard } from './sales-card'
+import { Balances, SalesCard } from './figures'
 import { UpcomingCard } from './upcoming-card'
 import { useOverview, usual } from './use-overview'
 import { useUpcoming } from './use-upcoming'
@@ -25,13 +24,11 @@ export function Overview() {
   const { period = usual, against = localStorage.getItem(storageName) } = asked
   const baseline = baselines.find(name => name === against) ?? 'last-year'
   const { day: today } = useVenueMoment()
-  const choices = useChoices()
   const figures = useOverview(asked, baseline)
-  const upcoming = useUpcoming(asked, today)
+  const upcoming = useUpcoming(asked)
   const { reading, now, balances, told, legend } = figures
-  const { label } = chosenIn(choices, asked)
-  const subject = (days: string) =>
-    [label, asked.eventType, ...narrowedTo(asked), days].filter(Boolean).join(' · ')
+  const { label } = chosenIn(useChoices(), asked)
+  const subject = (days: string) => subjectOf({ event: label, days }, asked)
   const state = reading.state.status === 'failed' ? reading.state : upcoming.state
   function again(): undefined {
     reading.again()
@@ -58,7 +55,7 @@ export function Overview() {
         )
       }
       filter={
-        <FilterBar {...{ asked, usual, today, choices, currency: now?.currency }} onAsk={ask}>
+        <FilterBar {...{ asked, usual, currency: now?.currency }} onAsk={ask}>
           {period !== 'everything' && (
             <Select
               label={overviewText.comparison}

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { runningTotal } from './running-total'
-import { runningTarget } from './targets'
+import { runningTarget, runningTotal } from './running-total'
 
 const told = { currency: 'EUR', timeZone: 'UTC', businessDayStartsAt: '04:00' }
 const sold = (when: string | number, net: number) => [when, 1, 0, 0, 0, net]

@@ -1,8 +1,9 @@
+import { type Targets, targetKey } from '#shared/reports/targets'
 import { overviewText } from '../../../ui/text/later'
 import type { Points } from '../charts/chart-data'
 import { pathOf } from '../pages'
 import { addressOf, type ReportSelection } from '../rules/asked'
-import { type DayAndHour, type Days, eachDay, lengthOf, placeInDay } from '../rules/days'
+import { type DayAndHour, type Days, eachDay, lengthOf, monthOf, placeInDay } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { dayText, moneyText, type ValueFormatContext, valueText, wholeMoneyText } from '../rules/value-text'
 
@@ -89,3 +90,24 @@ const hourSteps = ({ days, target, now, told }: RunningTotalSource): RunningTota
       target: target[0],
       narrowed: { period: { from: days.from, until: days.until }, hour },
     }))
+
+/**
+ * The cumulative target at the end of each day. A month's target is spread evenly over its days.
+ * @returns `missingOn` if a month has no target, because a partial target would make sales look too good. It is the first
+ * day without a target.
+ */
+export function runningTarget(
+  targets: Targets,
+  currency: string,
+  days: Days,
+): { byDay: number[]; missingOn?: string } {
+  const byDay: number[] = []
+  let sum = 0
+  for (const day of eachDay(days)) {
+    const ofMonth = targets[targetKey(currency, day)]
+    if (ofMonth == null) return { byDay: [], missingOn: day }
+    sum += ofMonth / lengthOf(monthOf(day))
+    byDay.push(Math.round(sum))
+  }
+  return { byDay }
+}

@@ -1,16 +1,20 @@
+import { Popover } from '@base-ui/react/popover'
+import { ChevronDown } from 'lucide-react'
 import { Link } from 'wouter'
+import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
+import { floatingLook } from '../../../ui/floating-look'
 import { Meter } from '../../../ui/meter'
 import { overviewText } from '../../../ui/text/later'
 import { FigureName } from '../figure-name'
-import { runOf } from '../production/runs'
+import { ProductionField } from '../filter/choice-field'
+import { type ProductionRun, runOf, runsBefore } from '../production/runs'
 import { addressOf } from '../rules/asked'
 import { columnName, columnOf, type ReportRow } from '../rules/table'
 import { shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { rowsOf } from '../use-reports'
-import { ComparisonPicker } from './comparison-picker'
 import type { Upcoming } from './use-upcoming'
 
 const text = overviewText.upcoming
@@ -124,5 +128,43 @@ function PerformanceRow({ row, upcoming, told }: UpcomingProps & { row: ReportRo
         </span>
       </td>
     </tr>
+  )
+}
+
+/** Shows which production a run is compared with, and lets the manager choose another. */
+function ComparisonPicker({ run, upcoming }: { run: ProductionRun; upcoming: Upcoming }) {
+  const { runs, against, chosen, choose } = upcoming
+  const other = runs.find(({ productionId }) => productionId === against[run.productionId])
+  const earlier = runsBefore(runs, run)
+  if (earlier.length === 0) return text.isFirst
+  const name = other ? `${other.name} (${other.firstNight.slice(0, 4)})` : text.choose
+  return (
+    <Popover.Root>
+      <Popover.Trigger
+        title={name}
+        className="relative flex h-7 max-w-full items-center gap-1 outline-offset-0 hover:text-accent"
+      >
+        <span className="truncate">{name}</span>
+        <ChevronDown size={13} aria-hidden className="shrink-0 print:hidden" />
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Positioner align="end" sideOffset={4} className="z-20">
+          <Popover.Popup className={classes(floatingLook, 'grid w-80 justify-items-start gap-2 p-4')}>
+            <Popover.Title className="text-label">{text.compare(run.name)}</Popover.Title>
+            <ProductionField
+              label={text.against}
+              none={text.noComparison}
+              among={earlier}
+              productionId={against[run.productionId]}
+              onProduction={(otherId = '') => choose(run.productionId, otherId)}
+            />
+            <p className="text-ink-faint text-meta">{text.remembered}</p>
+            {run.productionId in chosen && (
+              <Button onClick={() => choose(run.productionId, undefined)}>{text.useProposed}</Button>
+            )}
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
   )
 }

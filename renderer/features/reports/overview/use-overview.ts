@@ -10,8 +10,7 @@ import { narrowedTo } from '../rules/narrowed'
 import { comparisonText, daysText } from '../rules/period-text'
 import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
-import { runningTotal, stepsReportOf } from './running-total'
-import { runningTarget } from './targets'
+import { runningTarget, runningTotal, stepsReportOf } from './running-total'
 
 export const usual = 'week'
 export type OverviewFigures = ReturnType<typeof useOverview>

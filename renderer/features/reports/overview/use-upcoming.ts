@@ -1,11 +1,12 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { z } from 'zod'
 import { upcomingDays } from '#shared/reports/run-reports'
 import { recalled } from '../../../sale/till-store'
-import { mostAlike, type ProductionRun, runOf, runsBefore, runsOf } from '../production/runs'
+import { mostAlike, type ProductionRun, runOf, runsBefore } from '../production/runs'
+import { useRuns } from '../production/use-run'
 import { filterOf, type ReportSelection } from '../rules/asked'
-import { daysOf, plusDays } from '../rules/days'
-import { rowsOf, useReports } from '../use-reports'
+import { plusDays } from '../rules/days'
+import { useReports } from '../use-reports'
 
 const storageName = 'ticketcd.reports.comparisons'
 /** The production that the manager has chosen to compare each production with. An empty string means none. */
@@ -26,10 +27,9 @@ function comparableWith(
 }
 
 /** Loads the next six weeks' performances, each compared with an earlier production. */
-export function useUpcoming(asked: ReportSelection, today: string) {
+export function useUpcoming(asked: ReportSelection) {
   const [chosen, setChosen] = useState(() => recalled(localStorage, storageName, chosenComparisons) ?? {})
-  const listed = useReports([{ names: ['runs'], filter: daysOf('everything', today) }])
-  const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
+  const { runs, listed, today } = useRuns()
   const against = Object.fromEntries(
     runs
       .filter(run => run.lastNight >= today && run.firstNight < plusDays(today, upcomingDays))

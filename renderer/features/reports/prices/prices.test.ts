@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { sheetOf } from '#shared/reports/report-sheet'
 import { catalogueOf } from '../../../ui/text/language'
 import { csvOf } from '../export/csv'
-import { demandIn } from './demand'
+import { demandIn } from './prices-page'
 
 const zone = (name: string, places: number, sold: number) => [
   name,

@@ -1,5 +1,5 @@
 import { runsText } from '../../../ui/text/later'
-import type { ChartPoint } from '../charts/points'
+import type { ChartPoint } from '../charts/chart-data'
 import { firstDay, lengthOf, plusDays } from '../rules/days'
 import { columnOf, type ReportRow } from '../rules/table'
 import { shareText } from '../rules/value-text'

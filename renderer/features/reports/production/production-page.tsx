@@ -1,17 +1,19 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
+import type { ReportPage } from '#shared/reports/contract'
 import { Select } from '../../../ui/select'
 import { reportsText, runsText } from '../../../ui/text/later'
-import { ChartCard } from '../charts/chart-card'
-import { Legend } from '../charts/legend'
-import { ProductionField } from '../filter/production-field'
+import { ChartCard, Legend } from '../charts/chart'
+import { figureChart } from '../charts/chart-data'
+import { FigureTiles } from '../figure-tiles'
+import { ProductionField } from '../filter/choice-field'
+import { columnName, columnOf, type ReportRow, sumOf } from '../rules/table'
+import { shareText, type ValueFormatContext, valueText } from '../rules/value-text'
 import { useAsked } from '../use-asked'
 import { rowsOf, useReports } from '../use-reports'
-import type { PaceFigure } from './pace'
-import { RunFigures } from './run-figures'
+import { type PaceFigure, paceFigures, pacePoints, paceStatusOn } from './pace'
 import { RunFrame } from './run-frame'
-import { mostAlike, ordersOf, runOf, runsBefore } from './runs'
-import { usePace } from './use-pace'
-import { useRun } from './use-run'
+import { mostAlike, ordersOf, type ProductionRun, runOf, runsBefore } from './runs'
+import { type ChosenRun, useRun } from './use-run'
 
 const text = runsText.pace
 
@@ -21,10 +23,6 @@ export function ProductionPage() {
   const chosen = useRun()
   const { run, runs, productions, today, told, about, labelOf } = chosen
   const earlier = useMemo(() => (run ? runsBefore(runs, run) : []), [runs, run])
-  const offered = useMemo(() => {
-    const ids = new Set(earlier.map(run => run.productionId))
-    return productions.filter(production => ids.has(production.productionId))
-  }, [earlier, productions])
   // A saved address may name one of the other production's dates.
   const against =
     productions.find(({ dates }) => dates.some(date => date.eventId === asked.against))?.productionId ??
@@ -46,7 +44,7 @@ export function ProductionPage() {
             <ProductionField
               label={reportsText.filter.against}
               none={text.noComparison}
-              productions={offered}
+              among={earlier}
               productionId={other?.productionId}
               onProduction={(against = '') =>
                 run && ask({ ...asked, productionId: run.productionId, against })
@@ -79,4 +77,61 @@ export function ProductionPage() {
       />
     </RunFrame>
   )
+}
+
+const nameOf = (figure: PaceFigure) => columnName(columnOf('run-pace', figure))
+
+/**
+ * Provides the chart of running totals, its figure selector and a summary of the run's progress.
+ * @param pages the report results for the run and for `other`
+ */
+function usePace({ run, today, told }: ChosenRun, other: ProductionRun | undefined, pages?: ReportPage[]) {
+  const [wanted, onValue] = useState<PaceFigure>('sales')
+  const isForeign = other !== undefined && other.currency !== run?.currency
+  const figures = paceFigures.filter(paceFigure => !isForeign || paceFigure !== 'sales')
+  const figure = figures.includes(wanted) ? wanted : 'sold'
+  const { chart, latest } = useMemo(() => {
+    const [own, earlier] = [run, other].map(
+      (of, n) => of && { run: of, rows: rowsOf(pages?.[n], 'run-pace') },
+    )
+    const points = own && pages ? pacePoints(own, earlier, figure, today) : []
+    return {
+      chart: {
+        ...figureChart('line', columnOf('run-pace', figure), points, told),
+        anchor: points.findIndex(({ days }) => days === 0),
+      },
+      latest: points.findLast(({ value }) => value !== null),
+    }
+  }, [run, other, pages, figure, today, told])
+  const sentences = isForeign ? [text.otherCurrency(other.currency)] : []
+  if (latest && other) {
+    const [now, then] = [chart.exact(latest.value ?? 0), chart.exact(latest.before ?? 0)]
+    if (figure !== 'full') sentences.unshift(text.totals(nameOf(figure), now, then))
+    sentences.unshift(
+      paceStatusOn(latest.days, rowsOf(pages?.[0], 'run-pace'), rowsOf(pages?.[1], 'run-pace')),
+    )
+  }
+  const options = figures.map(value => ({ value, label: nameOf(value) }))
+  return { chart, sentences, field: { options, value: figure, onValue } }
+}
+
+const column = (key: string) => columnOf('run-dates', key)
+
+/** A run's sales against its potential. @param rows the rows of the `run-dates` report */
+function RunFigures({ rows, told }: { rows: readonly ReportRow[]; told: ValueFormatContext }) {
+  const sum = (key: string) => sumOf(rows, column(key))
+  const shareOf = (part: string, whole: string) => shareText(sum(whole) > 0 ? sum(part) / sum(whole) : 0)
+  const paid = sum('sold') - sum('comps')
+  const tile = (key: string, note: string, value: number | null = sum(key)) => ({
+    name: columnName(column(key)),
+    value: valueText(value, column(key).kind, told),
+    note,
+  })
+  const tiles = [
+    tile('sales', runsText.ofPotential(shareOf('sales', 'potential'))),
+    tile('potential', runsText.onDates(rows.filter(row => row[column('capacity').at]).length)),
+    tile('sold', runsText.ofPlaces(shareOf('sold', 'capacity'), sum('capacity'))),
+    tile('average', runsText.withoutComps(sum('comps')), paid > 0 ? Math.round(sum('sales') / paid) : null),
+  ]
+  return <FigureTiles tiles={tiles} />
 }

@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react'
 import type { ReportName } from '#shared/reports/reports'
 import { reportsText, runsText } from '../../../ui/text/later'
 import type { ExportMenuProps } from '../export/export-menu'
+import { ProductionField } from '../filter/choice-field'
 import { CurrencyField } from '../filter/currency-field'
-import { ProductionField } from '../filter/production-field'
 import { NothingToShow } from '../nothing-to-show'
 import { TableFrame } from '../report-frame'
 import type { ReportRow } from '../rules/table'
@@ -23,7 +23,7 @@ interface RunFrameProps extends Pick<ExportMenuProps, 'chart' | 'legend'> {
 
 /** A view of one production's whole run, with the field that chooses the production. */
 export function RunFrame({ chosen, read, fields, ...frame }: RunFrameProps) {
-  const { run, runs, listed, productions, told } = chosen
+  const { run, runs, listed, told } = chosen
   const reading = run ? read : listed
   const [asked, ask] = useAsked()
   // The field can be cleared for typing, but the page always shows a production.
@@ -44,7 +44,6 @@ export function RunFrame({ chosen, read, fields, ...frame }: RunFrameProps) {
           <ProductionField
             label={reportsText.filter.production}
             none={when}
-            productions={productions}
             productionId={isCleared ? undefined : run?.productionId}
             onProduction={productionId => {
               setCleared(productionId === undefined)

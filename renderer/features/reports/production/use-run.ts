@@ -9,14 +9,20 @@ import { rowsOf, useReports } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
 import { type ProductionRun, runOf, runsOf, usualRun } from './runs'
 
+/** All the venue's runs, latest first, and the state of the request for them. */
+export function useRuns() {
+  const { day: today } = useVenueMoment()
+  const listed = useReports([{ names: ['runs'], filter: daysOf('everything', today) }])
+  const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
+  return { runs, listed, today }
+}
+
 /** The run that the URL specifies, either by production or by one of its dates. Falls back to the default run. */
 export function useRun() {
   const [asked] = useAsked()
-  const { day: today } = useVenueMoment()
+  const { runs, listed, today } = useRuns()
   const choices = useChoices()
   const always = daysOf('everything', today)
-  const listed = useReports([{ names: ['runs'], filter: always }])
-  const runs = useMemo(() => runsOf(rowsOf(listed.pages?.[0], 'runs')), [listed.pages])
   const wanted = chosenIn(choices, asked).production?.productionId ?? asked.productionId ?? asked.eventId
   // The page keeps showing its initial production, even if another one becomes the best seller.
   const opened = useRef<string>(undefined)

@@ -1,4 +1,4 @@
-import { businessDays } from '#shared/base/business-day'
+import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
 import { lastDayOf } from '#shared/reports/months'
 
 /** An inclusive range of business days, each as `2026-11-20`. */
@@ -42,14 +42,13 @@ export interface DayAndHour {
   hour: number
 }
 
-const dayMs = 86_400_000
 /** A date earlier than any venue's first sale in this system. */
 export const firstDay = '2000-01-01'
 
 /** @param now epoch milliseconds */
 export function venueMoment(now: number, { timeZone, businessDayStartsAt }: BusinessDaySettings): DayAndHour {
   const { day, hour } = businessDays(timeZone, businessDayStartsAt)(now)
-  return { day: new Date(day * dayMs).toISOString().slice(0, 10), hour }
+  return { day: dayText(day), hour }
 }
 
 /** An hour's position in a business day: the hours after midnight come last. */
@@ -60,12 +59,10 @@ export function placeInDay(
   return (hour - Number.parseInt(businessDayStartsAt, 10) + 24) % 24
 }
 
-export function plusDays(day: string, days: number): string {
-  return new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
-}
+export const plusDays = (day: string, days: number) => dayText(dayNumber(day) + days)
 
 /** The number of days, including the first and the last. */
-export const lengthOf = ({ from, until }: Days) => (Date.parse(until) - Date.parse(from)) / dayMs + 1
+export const lengthOf = ({ from, until }: Days) => dayNumber(until) - dayNumber(from) + 1
 
 /** 1 is Monday, 7 is Sunday. */
 export const weekdayOf = (day: string) => new Date(day).getUTCDay() || 7

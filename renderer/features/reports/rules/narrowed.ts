@@ -2,23 +2,14 @@ import type { Catalogue } from '#shared/languages/index'
 import { reportsText } from '../../../ui/text/later'
 import type { ReportSelection } from './asked'
 
+type NarrowedText = Catalogue['exportText']['filters']['narrowed']
+
 /** Labels for the filters that narrow the page to one row of another report: `Seller mira`, `Fri 18–19`. */
 export function narrowedTo(
-  {
-    seller,
-    terminalId,
-    method,
-    extra,
-    priceKey,
-    weekday,
-    hour,
-    zone,
-    priceName,
-    playsOn,
-    seat,
-  }: ReportSelection,
-  text: Catalogue['exportText']['filters']['narrowed'] = reportsText.filter.narrowed,
+  asked: ReportSelection,
+  text: NarrowedText = reportsText.filter.narrowed,
 ): string[] {
+  const { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat } = asked
   return [
     seller !== undefined && text.seller(seller),
     terminalId !== undefined && text.terminal(terminalId),
@@ -31,4 +22,13 @@ export function narrowedTo(
     seat !== undefined && text.seat,
     hour !== undefined && text.hour(weekday, hour),
   ].filter(told => told !== false)
+}
+
+/** The whole filter in words, for printouts and files. */
+export function subjectOf(
+  { event, ticket, days }: { event: string | undefined; ticket?: string | undefined; days: string },
+  asked: ReportSelection,
+  text?: NarrowedText,
+): string {
+  return [event, asked.eventType, ticket, ...narrowedTo(asked, text), days].filter(Boolean).join(' · ')
 }

@@ -10,7 +10,7 @@ function nameOfPeriod(period: ReportPeriod): string {
   return wholeMonthsIn(period) ? monthsText(period) : reportPeriodText.ownDays
 }
 
-const dateOf = (day: string) => dayAndYear(`${day}T12:00Z`, 'UTC')
+const dateOf = (day: string) => dayAndYear(day, 'UTC')
 
 /** Includes the dates, because printouts and files are kept: `Today, 20 Nov 2026`, `Everything, … – 20 Nov 2026`. */
 export function periodText(period: ReportPeriod, today: string): string {

@@ -1,7 +1,7 @@
-import { reports } from '#shared/reports/reports'
-import { type PlainReport, reportPages } from '../pages'
-import type { ReportSelection } from './asked'
-import { leadOf } from './leads'
+import { type ReportName, reports } from '#shared/reports/reports'
+import { type PlainReport, pathOf, type ReportPageSpec, reportPages } from '../pages'
+import { addressOf, type ReportSelection } from './asked'
+import { columnOf, type ReportRow } from './table'
 
 const ofProduction: Record<string, string> = { event: 'production', starts: 'first' }
 
@@ -34,5 +34,32 @@ export function shownIn(view: PlainReport, selection: ReportSelection) {
     // A row with its own kind of link is not based on orders.
     chartLink:
       typeof leadsTo === 'function' ? rowLink : leadOf(name, { leadsTo: { report: 'orders', by } }, ofOrders),
+  }
+}
+
+/**
+ * The link for a row. It opens either an order, or another report filtered to that row for the same period.
+ *
+ * @param asked the current report's parameters, including its period
+ */
+function leadOf(
+  name: ReportName,
+  { leadsTo }: Pick<ReportPageSpec, 'leadsTo'>,
+  asked: ReportSelection,
+): ((row: ReportRow) => string | undefined) | undefined {
+  if (!leadsTo) return undefined
+  if (typeof leadsTo === 'function') return row => leadsTo(row, asked)
+  const valueIn = (row: ReportRow, column: string) => row[columnOf(name, column).at] ?? undefined
+  if ('order' in leadsTo)
+    return row => {
+      const orderId = valueIn(row, leadsTo.order)
+      return orderId === undefined ? undefined : `/orders/${orderId}`
+    }
+  return row => {
+    const own = Object.entries(leadsTo.by).map(([part, column]) => [part, valueIn(row, column)])
+    const known = own.filter(([, value]) => value !== undefined)
+    const { day, ...others } = Object.fromEntries(known) as ReportSelection & { day?: string }
+    const period = day === undefined ? {} : { period: { from: day, until: day } }
+    return addressOf(pathOf(leadsTo.report), { ...asked, ...others, ...period })
   }
 }

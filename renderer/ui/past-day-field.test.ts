@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readLastDay, readPastDay } from './past-day'
+import { readLastDay, readPastDay } from './past-day-field'
 
 it.each([
   ['26 Dec', '2026-12-26'],

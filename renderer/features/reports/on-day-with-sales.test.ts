@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openingPeriod } from './opening'
+import { openingPeriod } from './on-day-with-sales'
 
 it.each([
   ['today', ['2026-12-31', '2027-01-01'], 'today'],

@@ -3,11 +3,9 @@ import type { ReportPage } from '#shared/reports/contract'
 import { Card } from '../../ui/card'
 import { classes } from '../../ui/classes'
 import { FailureCallout } from '../../ui/failure-callout'
-import { Answer } from './answer'
 import { ExportMenu, type ExportMenuProps } from './export/export-menu'
 import { useOpenPage } from './open-page'
-import { ReportHead } from './report-head'
-import { Stamp } from './stamp'
+import { ReportHead, Stamp } from './report-head'
 import { ReportTable, type ReportTableProps } from './table/report-table'
 import { rowsOf, type useReports } from './use-reports'
 
@@ -81,5 +79,20 @@ export function TableFrame(props: TableFrameProps) {
         </>
       )}
     </ReportFrame>
+  )
+}
+
+/** Wraps a page's figures. After a filter change, the stale figures are dimmed and cannot be clicked. */
+export function Answer({ isOld, children }: { isOld: boolean; children: ReactNode }) {
+  return (
+    <div
+      inert={isOld}
+      className={classes(
+        'contents print:space-y-3',
+        isOld && '*:opacity-30 *:transition-opacity *:delay-150',
+      )}
+    >
+      {children}
+    </div>
   )
 }

@@ -36,7 +36,7 @@ export interface OfferChipsProps {
 export function OfferChips({ choice, seatOffers }: OfferChipsProps) {
   return (
     <fieldset
-      className="relative flex min-h-11 min-w-0 shrink-0 items-start gap-1.5 px-3 py-2"
+      className="relative flex min-h-11 min-w-0 shrink-0 items-start gap-1.5 px-3 py-1.5"
       aria-label={counterText.zones}
     >
       <div className="flex max-h-26 min-w-0 flex-wrap items-center gap-1.5 overflow-y-auto">
@@ -91,25 +91,27 @@ function OfferChip({
         if (zones) toggleFilter({ by: 'zones', zones })
       }}
       className={classes(
-        'inline-flex h-7 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-meta -outline-offset-2 hover:bg-hover',
+        'inline-flex h-9 any-pointer-coarse:h-11 items-center gap-1.5 whitespace-nowrap rounded-control border bg-surface px-2 text-left text-meta -outline-offset-2 hover:bg-hover',
         isPressed ? 'border-ink outline outline-ink' : 'border-line-strong',
       )}
     >
       {swatch && <span aria-hidden className={classes('size-3 rounded-[3px] border', swatch)} />}
-      <span className="font-[550]">
-        {offer.whyNot
-          ? named(offer.type.name)
-          : counterText.nameAndPrice(
-              named(offer.type.name),
-              formatMoney(price.priceMinor, inventory.event.currency, 'short'),
-            )}
-      </span>
-      <span className={isLow && !offer.whyNot ? 'font-semibold text-warn' : 'text-ink-faint'}>
-        {offer.whyNot ? (
-          counterText.whyNot[offer.whyNot]
-        ) : (
-          <LiveText follow={useInventory.subscribe} text={left} />
-        )}
+      <span className="grid leading-4">
+        <span className="font-[550]">
+          {offer.whyNot
+            ? named(offer.type.name)
+            : counterText.nameAndPrice(
+                named(offer.type.name),
+                formatMoney(price.priceMinor, inventory.event.currency, 'short'),
+              )}
+        </span>
+        <span className={isLow && !offer.whyNot ? 'font-semibold text-warn' : 'text-ink-faint'}>
+          {offer.whyNot ? (
+            counterText.whyNot[offer.whyNot]
+          ) : (
+            <LiveText follow={useInventory.subscribe} text={left} />
+          )}
+        </span>
       </span>
     </button>
   )

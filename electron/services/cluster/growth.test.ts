@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { growthOf, withFilling } from './growth'
+import { growthOf, withFilling } from './space'
 
 const hour = 3_600_000
 const at = (hours: number, usedBytes: number) => ({ at: hours * hour, usedBytes })

@@ -1,12 +1,20 @@
 import { Refusal } from '#shared/contract/refusals'
+import { freeNodeName } from '../../cluster/etcd/free-node-name'
 import { compareVersions } from '../../cluster/etcd/local/obtain/versions'
 import { admitMember, dismissMember, removeLearners } from '../../cluster/etcd/members'
+import type { EtcdMember } from '../../cluster/etcd/model'
 import { expectOthers, nodeNamed } from './seen-nodes'
-import { startCommand } from './start-command'
 import type { ClusterTaskRunner, TaskOf, WorkOptions } from './work'
 
 /** Long enough for someone to walk to the other computer and start the node. */
 const startedWithinMs = 30 * 60_000
+
+/** The usual paths of a node's certificates. The admin adjusts them in the command. */
+const certificates = [
+  'cert-file /etc/etcd/node.crt',
+  'key-file /etc/etcd/node.key',
+  'trusted-ca-file /etc/etcd/ca.crt',
+]
 
 /**
  * Adds a node that is started manually on another computer.
@@ -49,4 +57,32 @@ export function removeMember(
     await care.disarm()
     return {}
   }
+}
+
+/**
+ * The command that starts etcd as a new member of an existing cluster.
+ * @param quotaBytes the other nodes' quota, if known: the smallest quota limits the whole cluster
+ */
+export function startCommand(peerUrl: string, members: readonly EtcdMember[], quotaBytes?: number): string {
+  const name = freeNodeName(members)
+  const { protocol, hostname } = new URL(peerUrl)
+  const clientUrl = `${protocol}//${hostname}:2379`
+  const all = [
+    ...members.flatMap(each => each.peerUrls.map(url => `${each.name}=${url}`)),
+    `${name}=${peerUrl}`,
+  ]
+  return [
+    `etcd --name ${name} --data-dir ${name}.etcd --initial-cluster-state existing`,
+    `--initial-cluster ${all.join(',')}`,
+    `--initial-advertise-peer-urls ${peerUrl} --listen-peer-urls ${peerUrl}`,
+    `--advertise-client-urls ${clientUrl} --listen-client-urls ${clientUrl}`,
+    ...(quotaBytes ? [`--quota-backend-bytes ${quotaBytes}`] : []),
+    ...(protocol === 'https:'
+      ? [
+          certificates.map(flag => `--${flag}`).join(' '),
+          certificates.map(flag => `--peer-${flag}`).join(' '),
+          '--client-cert-auth --peer-client-cert-auth',
+        ]
+      : []),
+  ].join(' \\\n  ')
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { englishOf } from '#shared/languages/coded'
 import { ClusterFailure } from '../../cluster/etcd/model'
-import { problemSentence } from './problem-sentence'
+import { problemSentence } from './tasks'
 
 it.each([
   [new ClusterFailure('unavailable', 'etcdserver: unhealthy cluster'), /^Not enough nodes responded/],

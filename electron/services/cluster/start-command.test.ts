@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { startCommand } from './start-command'
+import { startCommand } from './members-elsewhere'
 
 const memberNamed = (name: string) => ({
   memberId: name,

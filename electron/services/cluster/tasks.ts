@@ -1,15 +1,16 @@
+import type { Message } from '#shared/base/message'
 import type { ClusterTask, TaskState } from '#shared/cluster/contract'
 import { Refusal } from '#shared/contract/refusals'
-import { coded, englishOf, MessageError } from '#shared/languages/coded'
+import { coded, englishOf, MessageError, messageIn } from '#shared/languages/coded'
 import type { SessionUser } from '#shared/users/session-contract'
 import { hasStrays, replaceLeftOut } from '../../cluster/etcd/local'
+import { ClusterFailure } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { type Clock, instantOf } from '../../platform/clock'
 import { takeTurn } from '../../terminal/cluster-turn'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
 import { addMember, removeMember } from './members-elsewhere'
 import { withOwnNodes } from './own-nodes'
-import { problemSentence } from './problem-sentence'
 import { isUpkeep, upkeep } from './upkeep'
 import type { ClusterTaskRunner, WorkOptions } from './work'
 
@@ -126,5 +127,20 @@ async function workOf(task: ClusterTask, options: WorkOptions): Promise<ClusterT
       return removeMember(task, options)
     default:
       return withOwnNodes(task, options)
+  }
+}
+
+/** What an admin sees when a task fails. etcd's own message is in the log. */
+export function problemSentence(error: unknown): Message {
+  if (!(error instanceof ClusterFailure)) return messageIn(error)
+  switch (error.reason) {
+    case 'no-space':
+      return coded.cluster.full()
+    case 'corrupt':
+      return coded.cluster.someNodeDamaged()
+    case 'permission-denied':
+      return coded.cluster.denied()
+    default:
+      return error.kind === 'refused' ? coded.cluster.refused(error.message) : coded.cluster.tooFewInTime()
   }
 }

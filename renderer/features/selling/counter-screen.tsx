@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import { Slot } from '../../declared/slot'
-import { resumeTill } from '../../sale/page-till'
+import { resumeTill, useExchange } from '../../sale/page-till'
 import { followAltKey } from '../../ui/kbd'
 import { loadedLater, Nothing } from '../../ui/loaded-later'
-import { counterPath } from '../../ui/paths'
+import { counterPath, orderPath } from '../../ui/paths'
 import { BasketPanel } from './basket/basket-panel'
 import { chooseUsual } from './choice'
 import { followTill } from './desk'
@@ -12,7 +12,6 @@ import { EventPanel } from './event/event-panel'
 import { EventsPanel } from './events/events-panel'
 import { useEventInFront } from './events/use-event-in-front'
 import { ExchangeStrip } from './exchange/parts'
-import { useBackToReservation } from './exchange/use-back-to-reservation'
 import { useCounterKeys } from './keys/use-counter-keys'
 import { finder } from './seating/find-seats'
 
@@ -65,4 +64,15 @@ function leaveFocus(event: MouseEvent) {
   if (!(event.target instanceof Element) || !event.target.closest('button, [role="listbox"]')) return
   event.preventDefault()
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
+}
+
+/** Returns to a reservation's page once its new places are chosen, because the next key presses are meant for that order. */
+function useBackToReservation(): void {
+  useEffect(
+    () =>
+      useExchange.subscribe(({ done }, was) => {
+        if (done !== was.done && done?.reservedMinor !== undefined) navigate(orderPath(done.orderId))
+      }),
+    [],
+  )
 }

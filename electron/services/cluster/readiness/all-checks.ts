@@ -1,6 +1,10 @@
 import { tillName } from '#shared/backups/awaited'
 import type { MissingSales } from '#shared/backups/lost-sale'
-import { missingSalesIn, settingOf } from '../../../data/replica'
+import { localAt } from '#shared/base/local-time'
+import type { DrawersState } from '#shared/drawers/contract'
+import { isLeftOpen } from '#shared/drawers/shift'
+import { whyNotOnSale } from '#shared/events/event'
+import { missingSalesIn, type ReplicaState, settingOf, venueOf } from '../../../data/replica'
 import type { Warehouse } from '../../../data/warehouse'
 import type { Terminal } from '../../../terminal/capability'
 import type { Computer } from '../../../terminal/computer'
@@ -10,11 +14,11 @@ import type { Drawers } from '../../drawers'
 import type { MailService } from '../../mail'
 import type { PrintService } from '../../paper'
 import type { ClusterPanel } from '../service'
-import { lookAtAll, type ReadinessChecks } from '.'
+import { lookAtAll, type ReadinessChecks, type ReadinessResult } from '.'
 import { clusterChecks } from './cluster-checks'
-import { eventsAhead } from './event-check'
-import { shiftChecks } from './shift-checks'
 import { tillChecks } from './till-checks'
+
+const dayMs = 24 * 3_600_000
 
 /** The services that the checks query. */
 export interface ReadinessDependencies {
@@ -82,3 +86,38 @@ function missingChecks(missing: () => MissingSales): Pick<ReadinessChecks, 'miss
     },
   }
 }
+
+/** Checks that every event starting within a day can be sold. `names` lists those that cannot, with their times. */
+export function eventsAhead(state: ReplicaState, nowMs: number): ReadinessResult {
+  const timeZone = venueOf(state)?.timeZone ?? 'UTC'
+  let figure = 0
+  const names: string[] = []
+  for (const { event, ticketTypes } of state.inventories.values()) {
+    if (!event || event.value.status === 'cancelled' || event.value.status === 'archived') continue
+    const beginsInMs = Date.parse(event.value.start) - nowMs
+    if (beginsInMs < 0 || beginsInMs > dayMs) continue
+    figure++
+    const types = [...ticketTypes.values()]
+    if (types.every(type => whyNotOnSale(event.value, type.value, nowMs, timeZone)))
+      names.push(`${event.value.name} (${localAt(nowMs + beginsInMs, timeZone).slice(11, 16)})`)
+  }
+  return { is: names.length > 0 ? 'not-ready' : 'ready', figure, names }
+}
+
+/** Checks that this till can take cash, and that no tray from an earlier day is waiting to be counted. */
+export const shiftChecks = (
+  drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules' | 'asksPaperOf'>,
+): Pick<ReadinessChecks, 'shift' | 'unclosed'> => ({
+  shift() {
+    const { drawers: all, here, today, rules, asksPaperOf } = drawers()
+    if (asksPaperOf) return { is: 'not-ready', state: 'numbers' }
+    const shift = all.find(({ number }) => number === here)?.shift
+    if (!shift) return { is: rules.isRequired ? 'not-ready' : 'ready', state: 'none' }
+    return { is: shift.day < today ? 'not-ready' : 'ready', figure: shift.drawer }
+  },
+  unclosed() {
+    const { drawers: all, today } = drawers()
+    const left = all.filter(drawer => isLeftOpen(drawer, today))
+    return { is: left.length > 0 ? 'mind' : 'ready', names: left.map(({ number }) => String(number)) }
+  },
+})

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { event, ticketType } from '#shared/events/event'
 import { emptyState } from '../../../data/replica/state'
-import { eventsAhead } from './event-check'
+import { eventsAhead } from './all-checks'
 
 const nowMs = Date.parse('2026-11-20T17:00:00Z')
 

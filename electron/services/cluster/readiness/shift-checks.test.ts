@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Drawer, type Shift, usualRules } from '#shared/drawers/shift'
-import { shiftChecks } from './shift-checks'
+import { shiftChecks } from './all-checks'
 
 const today = '2026-11-20'
 const drawer = (number: number, day: string): Drawer => ({

@@ -3,7 +3,7 @@ import type { TerminalStatus } from '#shared/base/system-contract'
 import type { Topology } from '#shared/computers/topology'
 import { appText } from '../../../ui/text'
 import { holdersOf } from '../../computers/holders'
-import { warningsOf } from './warnings'
+import { foundAt } from '../health/findings'
 
 /** A message for the venue's admin, shown on any screen. */
 export interface Alert {
@@ -58,3 +58,21 @@ export function happenedToComputers(before: Topology | undefined, after: Topolog
         : { about, tone: 'warn', says: text.silent(name, after?.canSell === true) },
     )
 }
+
+/** A problem that needs an admin but does not stop selling. */
+interface Warning {
+  /** Identifies the warning, even when the figures in its text change. */
+  about: string
+  says: string
+}
+
+/** Warnings about the responding nodes, and about clocks that are or may be wrong. */
+const warningsOf = ({ nodes, clockDeviations }: TerminalStatus): Warning[] => [
+  ...foundAt(nodes).map(({ is, names, says }) => ({ about: `${is} ${names}`, says })),
+  ...clockDeviations.map(({ terminalId, aheadMs, isSure }) => ({
+    about: `clock ${terminalId}`,
+    says: isSure
+      ? appText.clocks.wrong(terminalId, aheadMs)
+      : `${appText.clocks.differ(terminalId, aheadMs)}.`,
+  })),
+]

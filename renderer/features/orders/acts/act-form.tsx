@@ -4,22 +4,18 @@ import { TextField } from '../../../ui/field'
 import { type ManualPage, useHelpTopic } from '../../../ui/help-topic'
 import { ordersText } from '../../../ui/text/later'
 import type { FormName } from '../rules/acts'
-import type { ActFormProps } from './act-form-props'
 import { GiveUpForm, OtherDateForm } from './called-off-forms'
 import { CollectForm } from './collect-form'
-import { CorrectForm } from './correct-form'
+import { CorrectForm, TenderedForm } from './correction-forms'
 import { DepositForm } from './deposit-form'
-import { ExtendForm } from './extend-form'
-import { Form } from './form'
+import { type ActFormProps, Form } from './form'
 import { MoneyBackForm, PaidBackForm } from './paid-back-form'
-import { CancelInvoiceForm, ReleaseForm, VoidForm } from './plain-forms'
+import { CancelInvoiceForm, ReleaseForm, ReprintForm, VoidForm } from './plain-forms'
 import { RefundForm } from './refund-form'
-import { ReprintForm } from './reprint-form'
-import { FewerForm, PartForm, PriceForm } from './reservation-forms'
+import { ExtendForm, FewerForm, PartForm, PriceForm } from './reservation-forms'
 import { SettleForm } from './settle-form'
-import { leaveWhenDone, steps } from './steps'
+import { runAndLeave } from './steps'
 import { SwapForm } from './swap-form'
-import { TenderedForm } from './tendered-form'
 
 const finding = 'counter/after-the-sale#find-an-order'
 const collecting = 'counter/after-the-sale#collect-or-change-a-reservation'
@@ -64,11 +60,9 @@ function NoteForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const [seen] = useState(order.note ?? '')
   const [note, setNote] = useState(seen)
   const save = () =>
-    void steps
-      .run({ orderId, act: 'note', did: ordersText.note.did }, ids =>
-        terminal.orders.setNote({ ...ids, note, seen }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(onLeave, { orderId, act: 'note', did: ordersText.note.did }, ids =>
+      terminal.orders.setNote({ ...ids, note, seen }),
+    )
   return (
     <Form title={ordersText.acts.note} confirm={ordersText.note.save} {...{ busy, onLeave }} onConfirm={save}>
       <TextField

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'react'
 import { useLocation } from 'wouter'
 import { unplaced } from '#shared/cancelling/called-off'
+import { hasDonation, keptGoods } from '#shared/codes/goods'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
@@ -8,6 +9,7 @@ import { exchangeInForce } from '../../../sale/exchange/exchange-store'
 import { exchanging, useAsking, useExchange } from '../../../sale/page-till'
 import { asksPaperFirst, useDrawerQuestion } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
+import { Button } from '../../../ui/button'
 import { chordOf } from '../../../ui/chord'
 import { focusPlace } from '../../../ui/focus-place'
 import { LockedCallout } from '../../../ui/locked-callout'
@@ -25,11 +27,10 @@ import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
 import { ActList, whyNotText } from './act-list'
 import { dueInCashMinor, dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'
-import { ChooseFirst } from './choose-first'
-import { useOpenAct } from './open-act'
-import { Overdrawn } from './overdrawn'
+import { type ActFormProps, Form } from './form'
+import { Overdrawn } from './refund-parts'
 import { StepCard } from './step-card'
-import { steps, takeOverChange } from './steps'
+import { steps, takeOverChange, useOpenAct } from './steps'
 
 const tickMs = 1_000
 /** These actions apply to all tickets unless some are ticked. */
@@ -210,3 +211,33 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
 
 /** Whether any part payments have been entered for this payment. */
 const hasParts = (about: string) => partsKept(about).length > 0
+
+/** Shown before the form for an action that needs a selection of tickets. Digits select tickets until Enter is pressed. */
+function ChooseFirst(props: ActFormProps & { title: string; onChooseAll(): void; onChosen(): void }) {
+  const { view, chosen, chosenGoods, title, onChooseAll, onChosen, onLeave } = props
+  const goods = keptGoods(view.order)
+  const keepsDonation =
+    hasDonation({ goods }) &&
+    (keptLines(view.order).length > 0 || goods.some(({ kind }) => kind !== 'donation'))
+  return (
+    <Form
+      title={title}
+      confirm={ordersText.goOn}
+      busy={false}
+      disabled={chosen.length + chosenGoods.length === 0}
+      onConfirm={onChosen}
+      onLeave={onLeave}
+    >
+      <p className="text-ink-soft">
+        {view.order.goods && view.order.status === 'sold' ? ordersText.nothingChosen : ordersText.noneChosen}
+      </p>
+      <Button size="touch" keys="0" onClick={onChooseAll}>
+        {goods.length > 0 && view.order.status === 'sold'
+          ? keepsDonation
+            ? ordersText.allButDonation
+            : ordersText.everything
+          : ordersText.allOf(keptLines(view.order).length)}
+      </Button>
+    </Form>
+  )
+}

@@ -17,9 +17,8 @@ import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
 import { lossToRebook } from '../rules/rebooking'
 import { placesOf } from '../rules/refund'
-import type { ActFormProps } from './act-form-props'
-import { Choices, Form, Sum } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { type ActFormProps, Choices, Form, Sum } from './form'
+import { runAndLeave, steps } from './steps'
 
 const text = laterText.cancellingText.window
 
@@ -33,11 +32,9 @@ export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLe
     .filter(line => chosen.length === 0 || chosen.some(candidate => isSamePlace(candidate, line)))
   const did = ordersText.did.returned(ordersText.tickets(lines.length))
   const confirm = () =>
-    void steps
-      .run({ orderId, act: 'give-up', did }, ids =>
-        terminal.cancelling.giveUp({ ...ids, eventId: performance.eventId, places: placesOf(lines) }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(onLeave, { orderId, act: 'give-up', did }, ids =>
+      terminal.cancelling.giveUp({ ...ids, eventId: performance.eventId, places: placesOf(lines) }),
+    )
   return (
     <Form
       title={order.lines.length > 0 ? ordersText.acts['give-up'] : ordersText.placeOrMoney}

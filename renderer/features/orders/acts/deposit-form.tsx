@@ -9,8 +9,7 @@ import { Money } from '../../../ui/money'
 import { basketText } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
-import type { ActFormProps } from './act-form-props'
-import { Sum } from './form'
+import { type ActFormProps, Sum } from './form'
 import { TakeMoney } from './take-money'
 
 const text = ordersText.deposit

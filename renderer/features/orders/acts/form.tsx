@@ -6,6 +6,10 @@ import {
   useRef,
   useState,
 } from 'react'
+import { keptGoods } from '#shared/codes/goods'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { TicketLine } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
 import type { useSupervisor } from '../../../stores/approvals'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
@@ -21,6 +25,23 @@ const digitFields = ['input[type=password]', 'input[data-takes-digits]']
 const besideChosen = 'fieldset:has([type=radio]:checked) [type=radio]:not(:checked)'
 const isText = (focused: Element | null) =>
   focused?.matches('input:not([type=radio], [type=checkbox]), textarea, select') === true
+
+/** The props passed to every action form. */
+export interface ActFormProps {
+  view: OrderView
+  /** The tickets selected on the left. */
+  chosen: readonly TicketLine[]
+  /** The selected goods, by their position in the order. */
+  chosenGoods: readonly number[]
+  busy: boolean
+  onLeave(): void
+}
+
+/** Whether only part of the order is selected. If so, an action on the whole order must point this out. */
+export function isPartChosen({ view: { order }, chosen, chosenGoods }: ActFormProps): boolean {
+  const count = chosen.length + chosenGoods.length
+  return count > 0 && count < keptLines(order).length + keptGoods(order).length
+}
 
 /**
  * The frame for an action's form, with a supervisor PIN field if approval is needed. Enter confirms and Esc cancels. The

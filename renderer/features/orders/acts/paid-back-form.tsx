@@ -9,11 +9,9 @@ import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { ordersText } from '../../../ui/text/later'
-import type { ActFormProps } from './act-form-props'
-import { AgencyWarning } from './agency-warning'
-import { Form } from './form'
-import { Parts } from './parts'
-import { leaveWhenDone, steps, withStoredCode } from './steps'
+import { type ActFormProps, Form } from './form'
+import { AgencyWarning, Parts } from './refund-parts'
+import { runAndLeave, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
 /**
@@ -72,26 +70,25 @@ export function MoneyBackForm({
       ? ordersText.confirm.refund(amountOf(parts), currency, method)
       : ordersText.confirm[way && diverted.length > 0 ? 'inTheseWays' : 'asPaid'](amountOf(parts), currency)
   const confirm = () =>
-    void steps
-      .run(
-        {
-          orderId,
-          act: 'paid-back',
-          did:
-            method === 'donation' && !another
-              ? ordersText.did.refund(amountOf(parts), currency, method)
-              : ordersText.did['paid-back'],
-          next: next.filter(Boolean).join(' ') || undefined,
-        },
-        async ids =>
-          terminal.orders.paidBack({
-            ...ids,
-            approval: await supervisor.approve(orderId),
-            ...(onlyBefore && { onlyBefore }),
-            to: to && (await withStoredCode(to)),
-          }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(
+      onLeave,
+      {
+        orderId,
+        act: 'paid-back',
+        did:
+          method === 'donation' && !another
+            ? ordersText.did.refund(amountOf(parts), currency, method)
+            : ordersText.did['paid-back'],
+        next: next.filter(Boolean).join(' ') || undefined,
+      },
+      async ids =>
+        terminal.orders.paidBack({
+          ...ids,
+          approval: await supervisor.approve(orderId),
+          ...(onlyBefore && { onlyBefore }),
+          to: to && (await withStoredCode(to)),
+        }),
+    )
   return (
     <Form
       title={wantsOtherWay ? ordersText.payOtherWay : ordersText.acts['paid-back']}

@@ -3,17 +3,21 @@ import { isRefusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { beganUnpaid, capturedMinor, keptLines } from '#shared/orders/order-rules'
+import { onSameCard } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
+import { usePaper } from '../../../stores/paper'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
+import { showDocument } from '../../../ui/documents'
 import { TextField } from '../../../ui/field'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { isLate } from '../rules/acts'
-import { type ActFormProps, isPartChosen } from './act-form-props'
-import { Form } from './form'
-import { Parts } from './parts'
-import { leaveWhenDone, steps } from './steps'
+import { placesOf } from '../rules/refund'
+import { leavesPartyCode } from '../rules/scanned-in'
+import { type ActFormProps, Form, isPartChosen } from './form'
+import { Parts } from './refund-parts'
+import { leaveWhenDone, runAndLeave, steps } from './steps'
 
 const minuteMs = 60_000
 const { whole } = ordersText
@@ -35,15 +39,13 @@ export function VoidForm(props: ActFormProps) {
     .filter(({ status }) => status === 'captured')
     .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor }))
   const confirm = () =>
-    void steps
-      .run({ orderId, act: 'void', did: ordersText.did.void(number) }, async ids => {
-        const approval = await supervisor.approve(orderId)
-        return terminal.orders.void({ ...ids, approval }).catch((failure: unknown) => {
-          if (isRefusal(failure, 'APPROVAL_NEEDED')) setWasLate(true)
-          throw failure
-        })
+    runAndLeave(onLeave, { orderId, act: 'void', did: ordersText.did.void(number) }, async ids => {
+      const approval = await supervisor.approve(orderId)
+      return terminal.orders.void({ ...ids, approval }).catch((failure: unknown) => {
+        if (isRefusal(failure, 'APPROVAL_NEEDED')) setWasLate(true)
+        throw failure
       })
-      .then(leaveWhenDone(onLeave))
+    })
   return (
     <Form
       title={`${ordersText.acts.void} ${number}`}
@@ -90,11 +92,9 @@ export function ReleaseForm(props: ActFormProps) {
   const { orderId } = order
   const supervisor = useSupervisor('reservation-let-go', { backMinor: depositedMinor(order) })
   const confirm = () =>
-    void steps
-      .run({ orderId, act: 'release', did: ordersText.did.release }, async ids =>
-        terminal.orders.releaseReservation({ ...ids, approval: await supervisor.approve(orderId) }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(onLeave, { orderId, act: 'release', did: ordersText.did.release }, async ids =>
+      terminal.orders.releaseReservation({ ...ids, approval: await supervisor.approve(orderId) }),
+    )
   return (
     <Form
       title={ordersText.acts.release}
@@ -123,15 +123,16 @@ export function CancelInvoiceForm(props: ActFormProps) {
   const supervisor = useSupervisor('invoice-cancelled')
   const [reason, setReason] = useState('')
   const confirm = () =>
-    void steps
-      .run({ orderId, act: 'cancel-invoice', did: ordersText.did['cancel-invoice'] }, async ids =>
+    runAndLeave(
+      onLeave,
+      { orderId, act: 'cancel-invoice', did: ordersText.did['cancel-invoice'] },
+      async ids =>
         terminal.orders.cancelInvoice({
           ...ids,
           approval: await supervisor.approve(orderId),
           reason: reason.trim(),
         }),
-      )
-      .then(leaveWhenDone(onLeave))
+    )
   return (
     <Form
       title={`${ordersText.acts['cancel-invoice']} ${order.invoice?.number ?? ''}`}
@@ -152,6 +153,60 @@ export function CancelInvoiceForm(props: ActFormProps) {
         value={reason}
         onValue={setReason}
       />
+    </Form>
+  )
+}
+
+/**
+ * Reprints lost tickets. Reprinting invalidates the old tickets, so the form first shows whether this till can print.
+ * Without a printer, the new tickets open as a document.
+ */
+export function ReprintForm({ view: { order }, chosen: ticked, busy, onLeave }: ActFormProps) {
+  const { orderId } = order
+  const chosen = [...new Set(ticked.flatMap(line => [line, ...onSameCard(keptLines(order), line)]))]
+  const printer = usePaper(paper => (paper.known ? paper.printer.state : 'unknown'))
+  const hasPrinter = printer !== 'none'
+  const isReady = printer === 'ready' || printer === 'unknown'
+  const places = placesOf(chosen)
+  const isOfParty = leavesPartyCode(order, chosen)
+  const next = isOfParty ? ordersText.partyCodeStays : hasPrinter ? ordersText.printing : ordersText.asPdf
+  const confirm = () =>
+    void steps
+      .run({ orderId, act: 'reprint', did: ordersText.did.reprint(chosen.length), next }, async ids => {
+        const { order: reissued } = await terminal.paper.reprint({ ...ids, places })
+        return reissued
+      })
+      .then(openNew)
+      .then(leaveWhenDone(onLeave))
+
+  /** If this fails, the tickets are still available from the documents on the order's page. */
+  async function openNew() {
+    if (hasPrinter || steps.store.getState().is !== 'done') return
+    await terminal.paper.pdf({ orderId, what: 'tickets', places }).then(showDocument, () => {})
+  }
+
+  return (
+    <Form
+      title={ordersText.acts.reprint}
+      confirm={
+        hasPrinter ? ordersText.confirm.reprint(chosen.length) : ordersText.confirm.reissue(chosen.length)
+      }
+      disabled={chosen.length === 0}
+      {...{ busy, onLeave }}
+      onConfirm={confirm}
+    >
+      {!hasPrinter && (
+        <Callout tone="warn" title={ordersText.noPrinter}>
+          {ordersText.noPrinterWhy}
+        </Callout>
+      )}
+      {hasPrinter && !isReady && (
+        <Callout tone="warn" title={ordersText.printerWaits}>
+          {ordersText.printerWaitsWhy}
+        </Callout>
+      )}
+      {chosen.some(line => line.season?.card) && <p className="text-label">{ordersText.wholeCard}</p>}
+      <p className="text-ink-soft">{isOfParty ? ordersText.partyCodeStays : ordersText.reprintWhy}</p>
     </Form>
   )
 }

@@ -15,11 +15,9 @@ import { amountText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import { savedOn } from '../rules/season-saving'
-import type { ActFormProps } from './act-form-props'
-import { AgencyWarning } from './agency-warning'
-import { Form, Sum } from './form'
-import { Parts } from './parts'
-import { leaveWhenDone, steps, withStoredCode } from './steps'
+import { type ActFormProps, Form, Sum } from './form'
+import { AgencyWarning, Parts } from './refund-parts'
+import { runAndLeave, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
 /** Refunds the selected tickets (up to the amount paid) and goods (at their price). Defaults to the original payment method. */
@@ -54,19 +52,17 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   function confirm() {
     if (ticketsMinor === undefined) return
     const did = ordersText.did.returned(inWords(chosen.length, goods))
-    void steps
-      .run({ orderId, act: 'refund', did }, async ids =>
-        terminal.orders.refund({
-          ...ids,
-          approval: await supervisor.approve(orderId),
-          places: placesOf(chosen),
-          ...(hasGoods && { goods: [...chosenGoods] }),
-          amountMinor: ticketsMinor,
-          to: to && (await withStoredCode(to)),
-          ...(reason.trim() && { reason: reason.trim() }),
-        }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(onLeave, { orderId, act: 'refund', did }, async ids =>
+      terminal.orders.refund({
+        ...ids,
+        approval: await supervisor.approve(orderId),
+        places: placesOf(chosen),
+        ...(hasGoods && { goods: [...chosenGoods] }),
+        amountMinor: ticketsMinor,
+        to: to && (await withStoredCode(to)),
+        ...(reason.trim() && { reason: reason.trim() }),
+      }),
+    )
   }
 
   return (

@@ -4,14 +4,15 @@ import { isRefusal } from '#shared/contract/refusals'
 import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { isSameName } from '#shared/events/venue-lists'
 import { depositedMinor } from '#shared/orders/deposits'
-import type { TicketLine } from '#shared/orders/order'
-import { ticketsMinor } from '#shared/orders/order'
+import { type TicketLine, ticketsMinor } from '#shared/orders/order'
 import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn, usualSeatOf } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor, priceZoneOf } from '#shared/seasons/retyped'
 import { useSupervisor } from '../../../stores/approvals'
+import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
+import { dayAndTime } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
@@ -20,13 +21,13 @@ import { basketText, formatMoney, named } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { usePageKeys } from '../../../ui/use-page-keys'
+import { laterEnds } from '../rules/later-ends'
 import { placesOf } from '../rules/refund'
-import type { ActFormProps } from './act-form-props'
-import { Choices, Form, Sum } from './form'
-import { useOpenAct } from './open-act'
-import { costsNow, leaveWhenDone, steps } from './steps'
+import { type ActFormProps, Choices, Form, Sum } from './form'
+import { costsNow, runAndLeave, steps, useOpenAct } from './steps'
 
 const text = ordersText.change
+
 type ReservationEdit = Pick<Parameters<typeof terminal.orders.changeReservation>[0], 'without' | 'retype'>
 
 /** The frame for a reservation change. Shows the new total and the effect on the deposit. */
@@ -46,16 +47,17 @@ function ChangeForm(
   const [comps, setComps] = useState(0)
   const supervisor = useSupervisor('reservation-changed', { backMinor, comps })
   const send = () =>
-    void steps
-      .run({ orderId, act: JSON.stringify(change), did: costsNow(view.order, totalMinor) }, async ids =>
+    runAndLeave(
+      onLeave,
+      { orderId, act: JSON.stringify(change), did: costsNow(view.order, totalMinor) },
+      async ids =>
         terminal.orders
           .changeReservation({ ...ids, ...change, approval: await supervisor.approve(orderId) })
           .catch((failure: unknown) => {
             if (isRefusal(failure, 'APPROVAL_NEEDED')) setComps(1)
             throw failure
           }),
-      )
-      .then(leaveWhenDone(onLeave))
+    )
   return (
     <Form {...{ title, confirm, busy, supervisor, onLeave }} disabled={!change} onConfirm={send}>
       {children}
@@ -246,6 +248,48 @@ export function PartForm({ view, chosen, busy, onLeave }: ActFormProps) {
           </Sum>
         </>
       )}
+    </Form>
+  )
+}
+
+/** Extends a reservation to one of the commonly requested times. */
+export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
+  const { orderId, reservedUntil, lines } = order
+  const timeZone = useTimeZone()
+  const [openedAt] = useState(() => Date.now())
+  const endMs = Math.max(Date.parse(reservedUntil ?? ''), openedAt)
+  const startMs = Math.min(...lines.map(({ eventStart }) => Date.parse(eventStart)))
+  const ends = laterEnds(endMs, startMs)
+  const [chosen, setChosen] = useState<string | undefined>(ends[0]?.value)
+  const end = ends.find(({ value }) => value === chosen)
+
+  function confirm() {
+    if (!end) return
+    const until = new Date(end.atMs).toISOString()
+    runAndLeave(onLeave, { orderId, act: 'extend', did: ordersText.did.extend }, ids =>
+      terminal.orders.extendReservation({ ...ids, until }),
+    )
+  }
+
+  return (
+    <Form
+      title={ordersText.acts.extend}
+      confirm={ordersText.confirm.extend}
+      disabled={!end}
+      {...{ busy, onLeave }}
+      onConfirm={confirm}
+    >
+      <Choices
+        label={ordersText.until}
+        columns={1}
+        value={chosen}
+        options={ends.map(({ value, atMs }) => ({
+          value,
+          label: ordersText.untilQuick[value],
+          hint: dayAndTime(atMs, openedAt, timeZone),
+        }))}
+        onValue={setChosen}
+      />
     </Form>
   )
 }

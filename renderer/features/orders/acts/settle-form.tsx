@@ -7,9 +7,8 @@ import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { ordersText } from '../../../ui/text/later'
-import type { ActFormProps } from './act-form-props'
-import { Choices, Form, Sum } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { type ActFormProps, Choices, Form, Sum } from './form'
+import { runAndLeave } from './steps'
 
 const outcomes = ['charged', 'not-charged', 'refund-due'] as const
 type PaymentOutcomeChoice = (typeof outcomes)[number]
@@ -38,14 +37,12 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
     if (!outcome || !card) return
     const { paymentId } = card
     const said = reference.trim()
-    void steps
-      .run({ orderId, act: 'settle', did: ordersText.did.settle }, ids => {
-        const word = { ...ids, paymentId, outcome, ...(said && { reference: said }) }
-        return terminal.orders.settlePayment(
-          by === 'device' ? { ...word, by } : { ...word, by, reason: reason.trim() },
-        )
-      })
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(onLeave, { orderId, act: 'settle', did: ordersText.did.settle }, ids => {
+      const word = { ...ids, paymentId, outcome, ...(said && { reference: said }) }
+      return terminal.orders.settlePayment(
+        by === 'device' ? { ...word, by } : { ...word, by, reason: reason.trim() },
+      )
+    })
   }
 
   return (

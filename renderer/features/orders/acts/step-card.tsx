@@ -9,7 +9,7 @@ import { formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
 import { moneyBackOf, paysCash } from './money-back'
-import { Overdrawn } from './overdrawn'
+import { Overdrawn } from './refund-parts'
 import { orderAfter, type StepState } from './step-store'
 import { steps } from './steps'
 

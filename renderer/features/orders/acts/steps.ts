@@ -1,4 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
+import { create } from 'zustand'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { devicePayments, outcomes, useExchange } from '../../../sale/page-till'
@@ -8,7 +9,14 @@ import { terminal } from '../../../transport'
 import { lendToCounter } from '../../../ui/order-origin'
 import { useOpenedScans } from '../../../ui/scanner/opened'
 import { ordersText } from '../../../ui/text/later'
+import type { FormName } from '../rules/acts'
 import { createSteps } from './step-store'
+
+/** The action whose form is open, and its order. */
+export const useOpenAct = create<{ orderId: string; name: FormName | undefined }>(() => ({
+  orderId: '',
+  name: undefined,
+}))
 
 /** The step runner for this page. */
 export const steps = createSteps({ outcomes, storage: sessionStorage, address: () => location.hash })
@@ -48,6 +56,11 @@ export function takeOverChange(order: Order): void {
 /** Closes the form if its step succeeded. Otherwise the form stays open for a retry. */
 export const leaveWhenDone = (onLeave: () => void) => () => {
   if (steps.store.getState().is === 'done') onLeave()
+}
+
+/** Runs a form's step, and closes the form if it succeeds. */
+export function runAndLeave(onLeave: () => void, ...step: Parameters<typeof steps.run>): void {
+  void steps.run(...step).then(leaveWhenDone(onLeave))
 }
 
 /** Passes an order awaiting a card payment to the counter, which controls the card terminal and handles its responses. */

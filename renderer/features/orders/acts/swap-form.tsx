@@ -11,12 +11,11 @@ import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { ordersText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
-import { OverCallout } from '../order/over-callout'
+import { OverCallout } from '../order/callouts'
 import { placesOf } from '../rules/refund'
 import { ticketKey } from '../rules/ticket-key'
-import type { ActFormProps } from './act-form-props'
-import { Choices, Form } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { type ActFormProps, Choices, Form } from './form'
+import { runAndLeave } from './steps'
 
 /** Swaps seats between two customers: a ticket in this order and a ticket of the same kind in another order. */
 export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFormProps) {
@@ -40,18 +39,17 @@ export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFo
     const [otherPlace] = placesOf([theirs])
     if (!place || !otherPlace) return
     const did = ordersText.did.swap(named(mine.placeLabel), `${named(theirs.placeLabel)}, ${other.number}`)
-    void steps
-      .run(
-        { orderId, act: `swap ${ticketKey(mine)} ${other.orderId} ${ticketKey(theirs)}`, did },
-        async ids =>
-          terminal.orders.swap({
-            ...ids,
-            approval: await supervisor.approve(orderId),
-            place,
-            with: { orderId: other.orderId, place: otherPlace },
-          }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(
+      onLeave,
+      { orderId, act: `swap ${ticketKey(mine)} ${other.orderId} ${ticketKey(theirs)}`, did },
+      async ids =>
+        terminal.orders.swap({
+          ...ids,
+          approval: await supervisor.approve(orderId),
+          place,
+          with: { orderId: other.orderId, place: otherPlace },
+        }),
+    )
   }
 
   return (

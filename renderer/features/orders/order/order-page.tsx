@@ -28,16 +28,12 @@ import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
 import { GivenUp, MayLackSteps, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
-import { CalledOffCallouts } from './called-off-callouts'
-import { ChangedElsewhere } from './changed-elsewhere'
+import { CalledOffCallouts, ChangedElsewhere, OverCallout, PaperCallout, UsedCallout } from './callouts'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
-import { OverCallout } from './over-callout'
-import { PaperCallout } from './paper-callout'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
 import { useChoice } from './use-choice'
-import { UsedCallout } from './used-callout'
 
 const minuteMs = 60_000
 

@@ -2,9 +2,10 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isGivenAway, isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
-import { inListOrder, ownSeatOn, seatName } from '#shared/seasons/card'
+import { inListOrder, ownSeatOn, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { seasonNameOf } from '../../../sale/rules/season-name'
 import { useTimeZone } from '../../../stores/terminal'
+import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
@@ -16,7 +17,6 @@ import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { placeWords } from '../rules/place-words'
 import { ticketKey } from '../rules/ticket-key'
-import { SeasonChoices } from './season-choices'
 import type { TicketSelection } from './use-choice'
 
 const minuteMs = 60_000
@@ -223,4 +223,26 @@ function byEvent(tickets: readonly OrderTicketRow[]) {
     event.tickets.push(ticket)
   }
   return [...events.values()]
+}
+
+/** If an order has tickets for several people, shows a button for each season ticket, which ticks all of its dates. */
+function SeasonChoices({ kept, choice }: { kept: readonly TicketLine[]; choice: TicketSelection }) {
+  const tickets = seasonTicketsIn(kept).filter(dates => dates.length < kept.length)
+  if (tickets.length === 0) return null
+  function toggle(dates: readonly TicketLine[]) {
+    const others = choice.tickets.filter(line => !dates.includes(line))
+    const isChosen = dates.every(line => choice.tickets.includes(line))
+    choice.setTickets(new Set([...others, ...(isChosen ? [] : dates)].map(ticketKey)))
+    // The next Enter should go to the action.
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
+  }
+  return (
+    <div className="flex flex-wrap gap-1.5 px-4 py-2">
+      {tickets.map(dates => (
+        <Button key={dates[0].season?.holderId} size="small" onClick={() => toggle(dates)}>
+          {ordersText.allDatesOf(named((usualSeatOf(dates) ?? dates[0]).placeLabel))}
+        </Button>
+      ))}
+    </div>
+  )
 }

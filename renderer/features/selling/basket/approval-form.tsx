@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { askApproval, useBill } from '../../../sale/page-till'
 import type { ApprovalRequest } from '../../../sale/prompts'
 import { useSupervisor } from '../../../stores/approvals'
@@ -8,8 +8,8 @@ import { FormFoot } from '../../../ui/form-foot'
 import { approvalText, basketText, counterText, exchangeText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 import { wayBackOf } from '../exchange/words'
+import { useCounterForm } from '../use-counter-form'
 
 const text = basketText.yes
 const leave = () => askApproval(undefined)
@@ -29,7 +29,6 @@ export function ApprovalForm({ asked }: { asked: ApprovalRequest }) {
     if (about.totalMinor !== totalMinor || about.ticketCount !== ticketCount) leave()
   }, [about, totalMinor, ticketCount])
 
-  const root = useOwnKeys<HTMLFormElement>({ Escape: leave, Enter: () => root.current?.requestSubmit() })
   const pinField = useRef<HTMLDivElement>(null)
   useEffect(() => pinField.current?.querySelector<HTMLInputElement>('input[type=password]')?.focus(), [])
 
@@ -38,20 +37,14 @@ export function ApprovalForm({ asked }: { asked: ApprovalRequest }) {
     leave()
     asked.go(approval)
   })
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setChecked(true)
     if (!supervisor.missing) void run()
   }
+  const form = useCounterForm(submit, leave)
   const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
   return (
-    <form
-      ref={root}
-      onSubmit={submit}
-      noValidate
-      aria-label={text.title}
-      className="grid gap-2 border-line border-t bg-sunken px-4 py-3"
-    >
+    <form {...form} aria-label={text.title} className="grid gap-2 border-line border-t bg-sunken px-4 py-3">
       <h2 className="text-panel">{text.title}</h2>
       <p className="text-ink-soft">{asked.step === 'sale' ? text.comps : text.money}</p>
       {asked.step === 'exchange' && totalMinor < 0 && (

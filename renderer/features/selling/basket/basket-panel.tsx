@@ -1,6 +1,7 @@
-import { Mailbox, ShoppingBasket, X } from 'lucide-react'
+import { EyeOff, GraduationCap, Mailbox, ShoppingBasket, X } from 'lucide-react'
 import { navigate } from 'wouter/use-hash-location'
-import { hasDonation } from '#shared/codes/goods'
+import { goodsRows, hasDonation } from '#shared/codes/goods'
+import type { TicketLine } from '#shared/orders/order'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
 import {
   useApprovalRequest,
@@ -11,12 +12,16 @@ import {
   useLastSale,
   useTill,
 } from '../../../sale/page-till'
+import type { DevicePayment } from '../../../sale/payment/device-payment'
+import { type BillLine, billOf } from '../../../sale/rules/bill'
+import { goodsInShort, goodsInWords } from '../../../sale/rules/goods'
+import { restrictedViews } from '../../../sale/rules/notices'
 import { useDrawerQuestion } from '../../../stores/drawers'
 import { useTerminal } from '../../../stores/terminal'
 import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { seasonTicketPath } from '../../../ui/paths'
-import { basketText, counterText, tenderText } from '../../../ui/text'
+import { basketText, counterText, named, tenderText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
 import {
   ExchangeChecking,
@@ -26,8 +31,7 @@ import {
   StoppedStrip,
 } from '../exchange/parts'
 import { keepChange } from '../goods/acts'
-import { DonationButton } from '../goods/donation-button'
-import { GoodsButton } from '../goods/goods-button'
+import { DonationButton, GoodsButton } from '../goods/buttons'
 import { keyOf } from '../keys/keys'
 import { papersOf } from '../paper/documents'
 import { LeftOrderStrips } from '../paper/left-orders'
@@ -35,17 +39,15 @@ import { useMailing } from '../paper/mailing'
 import { PaperLine } from '../paper/paper-line'
 import { Tender } from '../tender/tender'
 import { useTender } from '../tender/tender-store'
-import { TrainingStrip } from '../tender/training-strip'
-import { AtDevice } from './at-device'
 import { BasketHead } from './basket-head'
 import { BillLines } from './bill-lines'
 import { BuyerButton, BuyerField } from './buyer/buyer-field'
 import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
+import { EventHeading } from './event-heading'
 import { LastSaleStrip } from './last-sale-strip'
 import { LostAnswerCard } from './lost-answer-card'
 import { OpenPayments } from './open-payments'
-import { RestrictedViews } from './restricted-views'
 import { BasketTools, RecallButton } from './tools'
 import { UndoStrip } from './undo-strip'
 
@@ -213,5 +215,75 @@ function MoreToSell() {
         {basketText.goods.donation}
       </Button>
     </div>
+  )
+}
+
+/** The tickets and goods being paid for at a card device. They are already part of an order, so they are read-only. */
+function AtDevice({ payment }: { payment: DevicePayment }) {
+  const { lines, goods = [], number, currency } = payment
+  return (
+    <section aria-label={number}>
+      <h2 className="flex h-11 items-center gap-2 px-4 text-panel">
+        {lines.length > 0 ? counterText.tickets(lines.length) : goodsInShort(goods)}
+        <span className="select-text font-normal text-ink-faint text-meta">{number}</span>
+      </h2>
+      {billOf({ lines, currency }, []).groups.map(group => (
+        <div key={group.eventId}>
+          <EventHeading {...group} />
+          <ul className="grid gap-1 px-4 py-2 text-ink-soft">
+            {group.lines.map(line => (
+              <li key={inWords(line)} className="truncate">
+                {inWords(line)}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+      {goodsRows(goods.map(line => ({ ...line, currency }))).map(row => (
+        <p
+          key={`${row.line.articleId} ${row.line.code} ${row.line.priceMinor}`}
+          className="truncate px-4 pb-1 text-ink-soft"
+        >
+          {goodsInWords(row)}
+        </p>
+      ))}
+    </section>
+  )
+}
+
+function inWords(line: BillLine): string {
+  return line.kind === 'seat'
+    ? `${named(line.seat.placeLabel)} · ${named(line.seat.priceName)}`
+    : `${line.count} × ${named(line.of.ticketName)} · ${named(line.of.priceName)}`
+}
+
+/** Lists the restricted-view seats in the basket, with the reason for each. */
+function RestrictedViews({ lines }: { lines: readonly TicketLine[] }) {
+  const sentences = restrictedViews(lines)
+  if (sentences.length === 0) return null
+  return (
+    <p
+      role="note"
+      title={sentences.join(' ')}
+      className="flex shrink-0 gap-2 border-warn-line border-t bg-warn-soft px-4 py-1.5 font-semibold text-meta text-warn"
+    >
+      <EyeOff size={16} aria-hidden className="shrink-0" />
+      <span className="line-clamp-3 [overflow-wrap:anywhere]">{sentences.join(' ')}</span>
+    </p>
+  )
+}
+
+/** Warns that card payments move no money while this till's device is simulated. */
+function TrainingStrip() {
+  const isTraining = useTerminal(state => state.welcome?.cardDevice === 'simulated')
+  if (!isTraining) return null
+  return (
+    <p
+      role="note"
+      className="flex h-8 shrink-0 items-center gap-2 border-warn-line border-t bg-warn-soft px-4 font-semibold text-meta text-warn"
+    >
+      <GraduationCap size={16} aria-hidden className="shrink-0" />
+      {tenderText.training}
+    </p>
   )
 }

@@ -1,5 +1,8 @@
+import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import { orderPath } from '../../../ui/paths'
+
+let lastSeen: unknown
 
 /** A one-line summary of the last sale or exchange, shown when the space is needed for the next customer's tickets. */
 export function BriefStrip(props: {
@@ -23,4 +26,20 @@ export function BriefStrip(props: {
       {sum && <span className="font-semibold text-ink tabular-nums">{sum}</span>}
     </section>
   )
+}
+
+/** Whether `result` is still new to the cashier, who has not yet pressed a key or navigated away. Auto-repeats are ignored. */
+export function useIsFresh(result: unknown): boolean {
+  const [seen, setSeen] = useState(lastSeen)
+  useEffect(() => {
+    const onKeyDown = ({ repeat }: KeyboardEvent) => {
+      if (!repeat) setSeen(result)
+    }
+    window.addEventListener('keydown', onKeyDown, { capture: true })
+    return () => {
+      lastSeen = result
+      window.removeEventListener('keydown', onKeyDown, { capture: true })
+    }
+  }, [result])
+  return seen !== result
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { typedMinor } from '#shared/base/money'
 import { sum } from '#shared/orders/worth'
@@ -12,10 +12,10 @@ import { MoneyField } from '../../../ui/money-field'
 import { amountText, basketText, counterText, formatMoney } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
 import { carryOut } from '../keys/commands'
 import { rowOf } from '../keys/keys'
+import { useCounterForm } from '../use-counter-form'
 import { correctCash } from './correcting'
 
 const text = basketText.cashCorrection
@@ -38,11 +38,7 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
     if (/^\d+$/.test(typed)) useDesk.setState({ typed })
     carryOut({ does: 'price', key: '', at })
   }
-  const root = useOwnKeys<HTMLFormElement>({
-    ...Object.fromEntries(rowOf('price').keys.map((key, at) => [key, sellInstead(at)])),
-    Escape: onLeave,
-    Enter: () => root.current?.requestSubmit(),
-  })
+  const priceKeys = Object.fromEntries(rowOf('price').keys.map((key, at) => [key, sellInstead(at)]))
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.focus(), [])
 
@@ -63,17 +59,15 @@ export function CashCorrection({ sale }: { sale: LastSale }) {
     useTill.setState(({ lastSale }) => (lastSale?.orderId === orderId ? { lastSale: corrected } : {}))
     onLeave()
   })
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     if (givenMinor === tenderedMinor) onLeave()
     else if (isEnough) void run(givenMinor)
   }
+  const form = useCounterForm(submit, onLeave, priceKeys)
   const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
   return (
     <form
-      ref={root}
-      onSubmit={submit}
-      noValidate
+      {...form}
       autoComplete="off"
       aria-label={text.title}
       className="grid shrink-0 gap-2 border-ok-line border-b bg-ok-soft px-4 py-2.5"

@@ -11,9 +11,8 @@ import { originOfLent } from '../../../ui/order-origin'
 import { orderPath } from '../../../ui/paths'
 import { basketText, counterText, formatMoney, stateWords, tenderText } from '../../../ui/text'
 import { keyOf } from '../keys/keys'
-import { BriefStrip } from './brief-strip'
+import { BriefStrip, useIsFresh } from './brief-strip'
 import { correctCash } from './correcting'
-import { useIsFresh } from './use-is-fresh'
 
 /**
  * Shows the last sale's number and the change due, with buttons to correct or undo the sale. It stays visible as the next

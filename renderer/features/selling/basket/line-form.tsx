@@ -1,8 +1,8 @@
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '../../../ui/button'
 import { controlLook } from '../../../ui/field'
 import { basketText, counterText } from '../../../ui/text'
-import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useCounterForm } from '../use-counter-form'
 import { closeTool } from './basket-tool'
 import { KeepsTyped } from './keeps-typed'
 
@@ -27,13 +27,12 @@ export function LineForm(props: {
     field.current?.focus()
     field.current?.select()
   }, [])
-  const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     if (!busy) onSubmit(text.trim())
   }
+  const form = useCounterForm(submit, closeTool)
   return (
-    <form ref={root} onSubmit={submit} className="grid gap-1 border-line border-t bg-sunken px-4 py-2">
+    <form {...form} className="grid gap-1 border-line border-t bg-sunken px-4 py-2">
       <label className="grid gap-1 text-label">
         {label}
         <span className="flex gap-1.5">
@@ -56,7 +55,7 @@ export function LineForm(props: {
           </Button>
         </span>
       </label>
-      {text.trim() !== '' && !busy && <KeepsTyped form={root} />}
+      {text.trim() !== '' && !busy && <KeepsTyped form={form.ref} />}
       <div className="flex items-center justify-between gap-2">
         {problem ? (
           <p role="alert" className="line-clamp-3 text-danger text-meta [overflow-wrap:anywhere]">

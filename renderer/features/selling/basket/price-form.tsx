@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { typedPrice } from '#shared/base/money'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -13,8 +13,8 @@ import { MoneyField } from '../../../ui/money-field'
 import { amountText, approvalText, basketText, counterText, named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
+import { useCounterForm } from '../use-counter-form'
 import { closeTool } from './basket-tool'
 import { KeepsTyped } from './keeps-typed'
 
@@ -41,7 +41,6 @@ export function PriceForm({ currency }: { currency: string }) {
 
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => field.current?.select(), [])
-  const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
 
   const { state, busy, run } = useFormAction(async (toMinor: number | undefined) => {
     const basketId = await basketActs.hold()
@@ -55,26 +54,20 @@ export function PriceForm({ currency }: { currency: string }) {
   /** Focus the invalid field, so that a PIN is never typed into the reason field. */
   function showProblems() {
     flushSync(() => setChecked(true))
-    root.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+    form.ref.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
   }
   const apply = (toMinor: number | undefined) => {
     if (problems.reason || problems.pin) showProblems()
     else void run(toMinor)
   }
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     if (problems.amount) showProblems()
     else apply(priceMinor)
   }
+  const form = useCounterForm(submit, closeTool)
   const failure = state.status === 'failed' ? failureSentence(state.failure) : undefined
   return (
-    <form
-      ref={root}
-      onSubmit={submit}
-      noValidate
-      aria-label={text.title}
-      className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
-    >
+    <form {...form} aria-label={text.title} className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2">
       <p className="text-label">
         {seat
           ? text.of(named(seat.placeLabel))
@@ -104,7 +97,7 @@ export function PriceForm({ currency }: { currency: string }) {
       {supervisor.isNeeded && (
         <ApprovalFields {...supervisor.fields} error={checked && !failure ? problems.pin : undefined} />
       )}
-      {(reason !== '' || priceMinor !== 0) && !busy && <KeepsTyped form={root} />}
+      {(reason !== '' || priceMinor !== 0) && !busy && <KeepsTyped form={form.ref} />}
       <FormFoot failure={failure} onLeave={closeTool}>
         {isRepriced && (
           <Button size="touch" busy={busy} onClick={() => apply(undefined)}>

@@ -6,7 +6,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { basketText } from '../../../ui/text'
 import { useExchangeNow } from '../exchange'
-import { DonationButton } from '../goods/donation-button'
+import { DonationButton } from '../goods/buttons'
 import { keyOf } from '../keys/keys'
 import { toggleTool } from './basket-tool'
 
@@ -48,40 +48,21 @@ export function BasketTools({ currency }: { currency: string }) {
         </ul>
       )}
       <fieldset aria-label={basketText.tools} className="flex justify-between px-1">
-        {!isExchanging && (
-          <Button
-            kind="quiet"
-            size="tight"
-            keys={keyOf('voucher')}
-            keyTip="below"
-            onClick={() => toggleTool('voucher')}
-          >
-            {basketText.voucher}
-          </Button>
-        )}
-        <Button
-          kind="quiet"
-          size="tight"
-          keys={keyOf('reprice')}
-          keyTip="below"
-          onClick={() => toggleTool('price')}
-        >
-          {basketText.price.tool}
-        </Button>
+        {!isExchanging && <ToolButton tool="voucher" keys={keyOf('voucher')} label={basketText.voucher} />}
+        <ToolButton tool="price" keys={keyOf('reprice')} label={basketText.price.tool} />
         {!isExchanging && <DonationButton />}
-        {!isExchanging && (
-          <Button
-            kind="quiet"
-            size="tight"
-            keys={keyOf('putAside')}
-            keyTip="below"
-            onClick={() => toggleTool('aside')}
-          >
-            {basketText.putAside}
-          </Button>
-        )}
+        {!isExchanging && <ToolButton tool="aside" keys={keyOf('putAside')} label={basketText.putAside} />}
       </fieldset>
     </div>
+  )
+}
+
+function ToolButton(props: { tool: Parameters<typeof toggleTool>[0]; keys: string; label: string }) {
+  const { tool, keys, label } = props
+  return (
+    <Button kind="quiet" size="tight" keys={keys} keyTip="below" onClick={() => toggleTool(tool)}>
+      {label}
+    </Button>
   )
 }
 

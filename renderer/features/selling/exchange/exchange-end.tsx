@@ -8,9 +8,8 @@ import { IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText, formatMoney } from '../../../ui/text'
-import { BriefStrip } from '../basket/brief-strip'
+import { BriefStrip, useIsFresh } from '../basket/brief-strip'
 import { LostCard, Questions } from '../basket/lost-card'
-import { useIsFresh } from '../basket/use-is-fresh'
 
 /** Shows the change or refund from the last exchange, until the next sale. */
 export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: boolean }) {

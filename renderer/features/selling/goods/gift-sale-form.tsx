@@ -1,4 +1,4 @@
-import { type FormEvent, useLayoutEffect, useRef, useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { joined } from '#shared/base/folded'
 import { id } from '#shared/base/ids'
 import { typedPrice } from '#shared/base/money'
@@ -13,9 +13,9 @@ import { MoneyField } from '../../../ui/money-field'
 import { basketText, counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { useFormAction } from '../../../ui/use-form-action'
-import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool } from '../basket/basket-tool'
 import { KeepsTyped } from '../basket/keeps-typed'
+import { useCounterForm } from '../use-counter-form'
 import { addGoods } from './acts'
 
 const text = basketText.goods
@@ -34,25 +34,18 @@ export function GiftSaleForm({ currency }: { currency: string }) {
 
   const field = useRef<HTMLInputElement>(null)
   useLayoutEffect(() => field.current?.focus(), [])
-  const root = useOwnKeys<HTMLFormElement>({ Escape: closeTool, Enter: () => root.current?.requestSubmit() })
 
   const { state, busy, run } = useFormAction(async (sumMinor: number) => {
     const card = printed ? { code: await freeCode(printed), isPreprinted: true } : { code: drawGiftCode() }
     addGoods([{ kind: 'gift', priceMinor: sumMinor, currency, ...card }])
   })
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setChecked(true)
     if (priceMinor && !isCodeWrong && !busy) void run(priceMinor)
   }
+  const form = useCounterForm(submit, closeTool)
   return (
-    <form
-      ref={root}
-      onSubmit={submit}
-      noValidate
-      aria-label={text.gift}
-      className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2"
-    >
+    <form {...form} aria-label={text.gift} className="grid gap-1.5 border-line border-t bg-sunken px-4 py-2">
       <div className="grid grid-cols-[--spacing(30)_minmax(0,1fr)] items-start gap-1.5">
         <MoneyField
           ref={field}
@@ -75,7 +68,7 @@ export function GiftSaleForm({ currency }: { currency: string }) {
           onValue={setCode}
         />
       </div>
-      {amount + printed !== '' && !busy && <KeepsTyped form={root} />}
+      {amount + printed !== '' && !busy && <KeepsTyped form={form.ref} />}
       <FormFoot
         failure={state.status === 'failed' ? failureSentence(state.failure) : undefined}
         onLeave={closeTool}

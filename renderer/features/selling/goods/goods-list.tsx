@@ -1,19 +1,21 @@
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { navigate } from 'wouter/use-hash-location'
 import type { GoodsOnSale } from '#shared/codes/goods-contract'
 import { useBasketTool } from '../../../sale/basket-tool'
-import { useBill } from '../../../sale/page-till'
+import { currentBill, useBill, useTill } from '../../../sale/page-till'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { Kbd } from '../../../ui/kbd'
 import { seasonTicketPath } from '../../../ui/paths'
-import { basketText, counterText, formatMoney, named } from '../../../ui/text'
+import { amountText, basketText, counterText, formatMoney, named } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { closeTool, toggleTool } from '../basket/basket-tool'
+import { LineForm } from '../basket/line-form'
+import { clearDigits, useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
-import { addArticle } from './acts'
-import { DonationForm } from './donation-form'
+import { addArticle, donate } from './acts'
 import { GiftSaleForm } from './gift-sale-form'
+import { typedDonation } from './typed-donation'
 
 const text = basketText.goods
 const digits = [...'123456789']
@@ -101,5 +103,31 @@ function Offer(props: { keyName: string | undefined; name: string; children?: Re
         <span className="tabular-nums">{children}</span>
       </button>
     </li>
+  )
+}
+
+/** Adds a donation of any amount to the basket. */
+function DonationForm({ currency }: { currency: string }) {
+  const [isWrong, setWrong] = useState(false)
+  // If the typed amount leaves no change, it could be either the cash or the donation, so let the cashier decide.
+  const [dropped] = useState(() => useDesk.getState().typed)
+  useEffect(clearDigits, [])
+  // The customer may say "keep the change" only after the sale is complete.
+  const changeMinor = currentBill().itemCount === 0 && !dropped && useTill.getState().lastSale?.changeMinor
+  return (
+    <LineForm
+      label={text.donation}
+      hint={dropped ? text.noChange(dropped) : changeMinor ? text.lastChange : text.donationHint}
+      suggested={changeMinor ? amountText(changeMinor, currency) : undefined}
+      action={text.add}
+      busy={false}
+      problem={isWrong ? text.noDonation : undefined}
+      onType={() => setWrong(false)}
+      onSubmit={typed => {
+        const priceMinor = typedDonation(typed, currency)
+        if (priceMinor) donate({ kind: 'donation', priceMinor, currency })
+        else setWrong(true)
+      }}
+    />
   )
 }

@@ -1,5 +1,5 @@
 import { Mail } from 'lucide-react'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { newId } from '#shared/base/ids'
 import { mailAddress } from '#shared/base/mail-address'
 import { readableAddress } from '#shared/base/readable-address'
@@ -13,7 +13,7 @@ import { counterText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
 import { mailText as text } from '../../../ui/text/later'
 import { useFormAction } from '../../../ui/use-form-action'
-import { useOwnKeys } from '../../../ui/use-own-keys'
+import { useCounterForm } from '../use-counter-form'
 import { useMailing } from './mailing'
 
 const onLeave = () => useMailing.setState({ isAsking: false })
@@ -46,22 +46,19 @@ function AddressForm({ orderId, before }: { orderId: string; before: string }) {
   const [operationId] = useState(newId)
   const [typed, setTyped] = useState(before)
   const [isWrong, setWrong] = useState(false)
-  const root = useOwnKeys<HTMLFormElement>({ Escape: onLeave, Enter: () => root.current?.requestSubmit() })
   const { state, busy, run } = useFormAction(async (address: string) => {
     await terminal.mail.send({ operationId, orderId, address })
     useMailing.setState({ isAsking: false, isQueued: true })
   })
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     const { data: address } = mailAddress.safeParse(typed)
     setWrong(!address)
     if (address) void run(address)
   }
+  const form = useCounterForm(submit, onLeave)
   return (
     <form
-      ref={root}
-      onSubmit={submit}
-      noValidate
+      {...form}
       autoComplete="off"
       aria-label={text.sendOrder}
       className="grid shrink-0 gap-2 border-line border-b px-4 py-2.5"

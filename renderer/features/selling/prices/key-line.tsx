@@ -1,4 +1,6 @@
+import { Clock } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { whyNotOnSale } from '#shared/events/event'
 import type { UnmetPrice } from '#shared/events/price-terms'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { useApprovalRequest, useBill, useCurrentBasket, useNotice, useTill } from '../../../sale/page-till'
@@ -10,9 +12,10 @@ import { priceFor, priceKeyCount } from '../../../sale/rules/offers'
 import type { PlaceId } from '../../../sale/rules/places'
 import { useEvent } from '../../../stores/events'
 import { type InventoryFacts, useInventory } from '../../../stores/inventory'
-import { inCash } from '../../../stores/terminal'
+import { inCash, useTimeZone } from '../../../stores/terminal'
 import { useStaleSince } from '../../../stores/use-selling'
 import { Button } from '../../../ui/button'
+import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterText, exchangeText, named } from '../../../ui/text'
@@ -22,14 +25,17 @@ import { useChoice } from '../choice'
 import { useDesk } from '../desk'
 import { openWaitingList } from '../event/waiting-list'
 import { hasBegun } from '../events/begun'
+import { nextPerformance } from '../events/next-performance'
 import { whatExchangeDoes } from '../exchange/words'
+import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 import { typedTender } from '../tender/cash'
-import { BegunLine } from './begun-line'
 import { GroupWords } from './group-words'
 import { HouseSeatsLeft } from './house-seats-left'
 import { NoticeLine } from './notice-line'
-import { StaleLine } from './stale-line'
+
+/** An age below this limit is shown in seconds. */
+const secondsUntilMs = 120_000
 
 /** Shows the typed input and what Enter will do. A notice replaces this line, so that the layout does not shift. */
 export function KeyLine({ inventory }: { inventory: InventoryFacts }) {
@@ -227,5 +233,63 @@ function AllKeys() {
       <Kbd>?</Kbd>
       {counterText.allKeys}
     </button>
+  )
+}
+
+/** Shows the age of the data on screen. `since` is an instant or a time in epoch milliseconds. */
+function StaleLine({ since }: { since: string | number }) {
+  const now = useNow(1_000)
+  const timeZone = useTimeZone()
+  const ageMs = Math.max(0, now - (typeof since === 'string' ? Date.parse(since) : since))
+  return (
+    <div
+      role="status"
+      className="flex h-9 shrink-0 items-center gap-2 border-warn-line border-t bg-warn-soft px-3 text-meta"
+    >
+      <Clock size={16} aria-hidden className="shrink-0 text-warn" />
+      <p className="truncate">
+        <strong aria-live="off" className="font-semibold text-warn">
+          {ageMs < secondsUntilMs
+            ? counterText.synced(Math.round(ageMs / 1_000))
+            : counterText.syncedBefore(clockTime(since, timeZone))}
+        </strong>{' '}
+        {counterText.staleWhy}
+      </p>
+    </div>
+  )
+}
+
+/** Until the first ticket is added, warns that the performance has begun and offers the next performance. */
+function BegunLine({ inventory: { event, ticketTypes }, now }: { inventory: InventoryFacts; now: number }) {
+  const timeZone = useTimeZone()
+  const next = nextPerformance(now)
+  const { begun } = counterText
+  const minutes = Math.floor((now - Date.parse(event.start)) / 60_000)
+  const isSelling = ticketTypes.some(type => !whyNotOnSale(event, type, now, timeZone))
+  return (
+    <div
+      role="status"
+      className="flex h-9 shrink-0 items-center gap-2 border-warn-line border-t bg-warn-soft px-3 text-meta"
+    >
+      <Clock size={16} aria-hidden className="shrink-0 text-warn" />
+      <p className="min-w-0 grow truncate">
+        <strong className="font-semibold text-warn">
+          {minutes < 24 * 60
+            ? begun.since(timeOfDay(event.start, timeZone), minutes)
+            : begun.on(dayAndTime(event.start, now, timeZone))}
+        </strong>{' '}
+        {isSelling ? begun.allTheSame : `${counterText.whyNot.ended}.`}
+      </p>
+      {next && (
+        <Button size="small" keys={keyOf('next')} onClick={openNextPerformance} className="max-w-80">
+          <span className="truncate">
+            {begun.next(
+              next.name === event.name ? undefined : next.name,
+              dayAndTime(next.start, now, timeZone),
+            )}
+          </span>
+        </Button>
+      )}
+    </div>
   )
 }

@@ -1,25 +1,31 @@
+import { Banknote, Lock } from 'lucide-react'
+import { goodsMinor } from '#shared/orders/order-rules'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
-import { useExchange, useTill } from '../../../sale/page-till'
+import { useExchange, useNotice, useTill } from '../../../sale/page-till'
+import type { CurrentSale } from '../../../sale/payment/sale'
 import type { Bill } from '../../../sale/rules/bill'
+import { goodsInShort } from '../../../sale/rules/goods'
 import { useInventory } from '../../../stores/inventory'
-import { inCash } from '../../../stores/terminal'
-import { useSelling } from '../../../stores/use-selling'
+import { inCash, useTimeZone } from '../../../stores/terminal'
+import { type SellingStatus, useSelling } from '../../../stores/use-selling'
+import { Button } from '../../../ui/button'
 import { ConfirmPrompt } from '../../../ui/confirm-prompt'
+import { clockTime } from '../../../ui/dates'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
 import { counterText, formatMoney, tenderText } from '../../../ui/text'
+import { useLasting } from '../../../ui/use-lasting'
+import { useIsEnterTaken } from '../../../ui/use-own-keys'
 import { payCash } from '../acts'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
 import { sumName } from '../exchange/words'
 import { inTurn } from '../keys/in-turn'
 import { payParts } from './acts'
-import { typedTender } from './cash'
-import { CashButton } from './cash-button'
+import { type TypedTender, typedTender } from './cash'
 import { CashReceived } from './cash-received'
 import { InvoicePanel, ReservePanel, SplitPanel } from './later-panels'
 import { dueMinor } from './split'
-import { Sums } from './sums'
 import { useTender } from './tender-store'
 import { Ways } from './ways'
 
@@ -27,6 +33,9 @@ const CardPanel = loadedBeside('CardPanel', () => import('./card-panel'))
 
 /** Until an event is chosen, the payment panel shows this currency's banknotes, so that its layout stays the same. */
 const fallbackCurrency = 'EUR'
+
+/** The busy indicator appears only after this delay. */
+const unnoticedMs = 200
 
 /** The amount due and the payment methods. Pinned to the bottom, so it never scrolls. */
 export function Tender({ bill }: { bill: Bill }) {
@@ -154,4 +163,119 @@ function QuickNotes(props: { bill: Bill; currency: string; disabled: boolean }) 
       onGiven={tenderedMinor => inTurn(() => payCash(tenderedMinor))}
     />
   )
+}
+
+/** The breakdown of the total: tickets, discounts, fees and goods. Renders nothing if the total is just the tickets. */
+function Sums({ bill, currency }: { bill: Bill; currency: string }) {
+  const { ticketsMinor, totalMinor, ticketCount, itemCount, goods, discounts, fees } = bill
+  const cashMinor = inCash(totalMinor, currency)
+  const isRounded = cashMinor !== totalMinor
+  if (itemCount === 0 || (!isRounded && discounts.length + fees.length === 0)) return null
+  return (
+    <dl className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-3 text-ink-soft text-meta leading-4.25">
+      {ticketCount > 0 && (
+        <Sum name={counterText.tickets(ticketCount)} value={formatMoney(ticketsMinor, currency)} />
+      )}
+      {discounts.map(({ name, code, amountMinor }) => (
+        <Sum
+          key={`${name} ${code}`}
+          name={tenderText.off(name, code)}
+          value={`−${formatMoney(amountMinor, currency)}`}
+        />
+      ))}
+      {fees.map(({ name, amountMinor }) => (
+        <Sum key={name} name={name} value={formatMoney(amountMinor, currency)} />
+      ))}
+      {goods.length > 0 && (
+        <Sum name={goodsInShort(goods)} value={formatMoney(goodsMinor(goods), currency)} />
+      )}
+      {isRounded && <Sum name={tenderText.inCash} value={formatMoney(cashMinor, currency)} />}
+    </dl>
+  )
+}
+
+function Sum({ name, value }: { name: string; value: string }) {
+  return (
+    <>
+      <dt className="truncate">{name}</dt>
+      <dd className="text-right tabular-nums">{value}</dd>
+    </>
+  )
+}
+
+interface CashButtonProps {
+  bill: Bill
+  currency: string
+  tender: TypedTender
+}
+
+/** Completes a cash sale with the typed amount or the exact total. If selling is impossible, shows the reason instead. */
+function CashButton({ bill, currency, tender }: CashButtonProps) {
+  const sale = useTill(state => state.sale)
+  const isHolding = useTill(state => state.underWay > 0)
+  const selling = useSelling()
+  const timeZone = useTimeZone()
+  // Enter goes first to a notice's offer, an open form or the undo prompt.
+  const hasRemedy = useNotice(({ notice }) => notice?.remedy !== undefined)
+  const isTaken = useIsEnterTaken()
+  const isBusy = useLasting(isHolding || sale.step === 'paying' || sale.step === 'exchanging', unnoticedMs)
+  const locked = whyLocked(bill, sale, selling)
+  if (locked)
+    return (
+      <Button
+        size="tender"
+        disabled
+        aria-keyshortcuts="Enter"
+        icon={locked.why === 'empty' ? undefined : <Lock size={16} aria-hidden />}
+        className="w-full"
+      >
+        <span className="grow text-left">{counterText.locked[locked.why]}</span>
+        {locked.since !== undefined && (
+          <span className="font-normal text-base">
+            {counterText.since(clockTime(locked.since, timeZone))}
+          </span>
+        )}
+      </Button>
+    )
+  const isEnough = tender.says === 'enough'
+  const isExact = isEnough && tender.changeMinor === 0
+  return (
+    <Button
+      kind={hasRemedy || isTaken ? 'plain' : 'primary'}
+      size="tender"
+      busy={isBusy}
+      disabled={!isEnough}
+      icon={<Banknote size={18} aria-hidden />}
+      keys={hasRemedy || isTaken ? undefined : counterText.keys.enter}
+      aria-keyshortcuts="Enter"
+      className="w-full"
+      onClick={() => isEnough && inTurn(() => payCash(tender.tenderedMinor))}
+    >
+      <span className="grow text-left">
+        {isBusy
+          ? isHolding
+            ? counterText.holding
+            : counterText.selling
+          : isExact
+            ? counterText.cashExact
+            : counterText.cash}
+      </span>
+      {isEnough && <span className="tabular-nums">{formatMoney(tender.tenderedMinor, currency)}</span>}
+    </Button>
+  )
+}
+
+interface Locked {
+  why: keyof typeof counterText.locked
+  since?: string | number | undefined
+}
+
+function whyLocked(bill: Bill, sale: CurrentSale, selling: SellingStatus): Locked | undefined {
+  // A pending payment shows as busy until it gets a response, regardless of the cluster's state.
+  if (sale.step === 'paying' || sale.step === 'exchanging') return undefined
+  if (selling.is !== 'possible') return { why: selling.is, since: selling.since }
+  if (sale.step === 'checking') return { why: 'checking', since: sale.attempt.sentAt }
+  if (sale.step === 'not-sold') return { why: 'give-back' }
+  if (bill.unmet) return { why: 'unmet' }
+  return bill.itemCount === 0 ? { why: 'empty' } : undefined
 }

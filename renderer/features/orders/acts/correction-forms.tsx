@@ -1,19 +1,76 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
+import { isDueToCard } from '#shared/cancelling/called-off'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
+import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
-import { amountText, formatMoney } from '../../../ui/text'
+import { amountText, commonText, formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
-import { inTime, tenderedOf } from '../rules/acts'
-import type { ActFormProps } from './act-form-props'
-import { Choices, Form, Sum } from './form'
-import { leaveWhenDone, steps } from './steps'
+import { correctable, inTime, tenderedOf } from '../rules/acts'
+import { type ActFormProps, Choices, Form, Sum } from './form'
+import { runAndLeave } from './steps'
 
 const minuteMs = 60_000
 const whats = ['found-change', 'mistyped', 'other-note', 'other'] as const
+
+/** Corrects a cash payment that was recorded as card, or vice versa. */
+export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormProps) {
+  const { orderId, currency } = order
+  const nowMs = useNow(minuteMs)
+  const payments = inTime(correctable(order), limits, nowMs)
+  const [paymentId, setPaymentId] = useState(payments[0]?.paymentId)
+  const payment = payments.find(each => each.paymentId === paymentId) ?? payments[0]
+  const to = payment?.method === 'cash' ? 'card' : 'cash'
+  const isPast = payment !== undefined && nowMs - Date.parse(payment.at) > limits.voidWithinMs
+  const isLate = to === 'card' ? isPast : payment !== undefined && isDueToCard(order, payment)
+  const supervisor = useSupervisor('payment-corrected', { isLate })
+  if (!payment) return null
+  const names = ordersText.methods
+  const confirm = () =>
+    runAndLeave(
+      onLeave,
+      { orderId, act: `correct ${payment.paymentId} ${to}`, did: ordersText.did.correct(names[to]) },
+      async ids =>
+        terminal.orders.correctPayment({
+          ...ids,
+          approval: await supervisor.approve(orderId),
+          paymentId: payment.paymentId,
+          method: to,
+        }),
+    )
+  return (
+    <Form
+      title={ordersText.acts.correct}
+      confirm={ordersText.confirm.correct(names[to])}
+      {...{ busy, supervisor, onLeave }}
+      onConfirm={confirm}
+    >
+      {payments.length > 1 && (
+        <Choices
+          label={ordersText.which}
+          value={payment.paymentId}
+          options={payments.map(each => ({
+            value: each.paymentId,
+            label: `${names[each.method]} ${formatMoney(each.amountMinor, currency)}`,
+          }))}
+          onValue={setPaymentId}
+        />
+      )}
+      <p className="rounded-control bg-sunken px-3 py-2">
+        {ordersText.correctTo(
+          payment.amountMinor,
+          currency,
+          commonText.inSentence(names[payment.method]),
+          commonText.inSentence(names[to]),
+        )}
+      </p>
+    </Form>
+  )
+}
+
 type What = (typeof whats)[number]
 
 /** Corrects a mistyped amount of cash tendered, and shows the correct change in large figures. */
@@ -46,24 +103,23 @@ export function TenderedForm({ view: { order, limits }, busy, onLeave }: ActForm
     if (!payment || tenderedMinor === undefined) return
     const { paymentId: meant } = payment
     const next = ordersText.changeDue(changeMinor, currency)
-    void steps
-      .run(
-        {
-          orderId,
-          act: `tendered ${meant} ${tenderedMinor}`,
-          did: ordersText.did.tendered(tenderedMinor, currency),
-          next,
-        },
-        ids =>
-          terminal.orders.correctTendered({
-            ...ids,
-            paymentId: meant,
-            tenderedMinor,
-            // Record a reason only if the cashier chose or typed one.
-            reason: what === 'other' ? reason.trim() || undefined : what && ordersText.tenderedWhats[what],
-          }),
-      )
-      .then(leaveWhenDone(onLeave))
+    runAndLeave(
+      onLeave,
+      {
+        orderId,
+        act: `tendered ${meant} ${tenderedMinor}`,
+        did: ordersText.did.tendered(tenderedMinor, currency),
+        next,
+      },
+      ids =>
+        terminal.orders.correctTendered({
+          ...ids,
+          paymentId: meant,
+          tenderedMinor,
+          // Record a reason only if the cashier chose or typed one.
+          reason: what === 'other' ? reason.trim() || undefined : what && ordersText.tenderedWhats[what],
+        }),
+    )
   }
 
   return (

@@ -1,10 +1,29 @@
+import { Gift } from 'lucide-react'
 import { useBill } from '../../../sale/page-till'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { basketText } from '../../../ui/text'
+import { toggleTool } from '../basket/basket-tool'
 import { useDesk } from '../desk'
 import { keyOf } from '../keys/keys'
 import { changeToKeep, keepChange } from './acts'
+
+/** Opens the list of merchandise and gift cards, if the venue can sell them. */
+export function GoodsButton() {
+  if (!useTerminal(state => state.welcome?.goods?.isRaised)) return null
+  return (
+    <Button
+      kind="quiet"
+      size="tight"
+      icon={<Gift size={16} aria-hidden />}
+      keys={keyOf('goods')}
+      keyTip="right"
+      onClick={() => toggleTool('goods')}
+    >
+      {basketText.goods.title}
+    </Button>
+  )
+}
 
 /** Asks for a donation, or offers to donate the change when the typed cash exceeds the total. */
 export function DonationButton() {

@@ -1,0 +1,45 @@
+import { markOf } from '#shared/drawers/shift'
+import { withAgencyMinor } from '#shared/orders/elsewhere'
+import type { Order, PaymentMethod } from '#shared/orders/order'
+import { useDrawers } from '../../../stores/drawers'
+import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
+import { formatMoney } from '../../../ui/text'
+import { ordersText } from '../../../ui/text/later'
+import { useRead } from '../../../ui/use-latest'
+
+interface RefundPart {
+  id: string
+  method: PaymentMethod
+  amountMinor: number
+}
+
+/** The amounts to refund, by payment method. */
+export function Parts({ parts, currency }: { parts: readonly RefundPart[]; currency: string }) {
+  return (
+    <ul className="rounded-control bg-sunken px-3 py-1.5">
+      {parts.map(({ id, method, amountMinor }) => (
+        <li key={id} className="flex justify-between gap-3 py-1">
+          <span>{ordersText.methods[method]}</span>
+          <span className="figures font-semibold">{formatMoney(amountMinor, currency)}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** A warning shown in every refund form if an agency took the payment. */
+export function AgencyWarning({ order }: { order: Order }) {
+  const agency = withAgencyMinor(order) > 0 && order.elsewhere?.agency
+  return agency ? <Callout tone="warn" title={ordersText.soldByAgency(agency)} /> : null
+}
+
+/** Warns when the expected cash in this till's drawer does not cover the refund. */
+export function Overdrawn({ aboutToPayMinor = 0 }: { aboutToPayMinor?: number }) {
+  const shift = useDrawers(venue => venue?.drawers.find(({ number }) => number === venue.here)?.shift)
+  const { answer } = useRead(
+    async () => shift && terminal.drawers.activity({ shift: markOf(shift), aboutToPayMinor }),
+    aboutToPayMinor,
+  )
+  return answer?.isOverdrawn && <p className="mb-2 text-label text-warn">{ordersText.overdrawn}</p>
+}

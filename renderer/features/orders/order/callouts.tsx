@@ -1,0 +1,192 @@
+import { useEffect, useRef, useState } from 'react'
+import { Link } from 'wouter'
+import { linesLost, unplaced } from '#shared/cancelling/called-off'
+import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
+import { dueWay } from '#shared/orders/elsewhere'
+import type { OrderView } from '#shared/orders/find-orders'
+import type { OrderStep } from '#shared/orders/order'
+import { keptLines } from '#shared/orders/order-rules'
+import { placesInWords } from '../../../sale/rules/row-seats'
+import { useEvents } from '../../../stores/events'
+import { useUser } from '../../../stores/session'
+import { useTerminal, useTimeZone } from '../../../stores/terminal'
+import { Callout } from '../../../ui/banner'
+import { Button } from '../../../ui/button'
+import { performanceName, shortDay, timeOfDay } from '../../../ui/dates'
+import { orderPath } from '../../../ui/paths'
+import { laterText, ordersText } from '../../../ui/text/later'
+import { placeWords } from '../rules/place-words'
+import { scannedIn } from '../rules/scanned-in'
+
+const text = laterText.cancellingText.window
+
+const timesAtMost = 4
+
+/** Shows which of the order's performances were cancelled or postponed, and the status of their refunds. */
+export function CalledOffCallouts({ view: { order, losses, postponed } }: { view: OrderView }) {
+  const timeZone = useTimeZone()
+  const when = (start: string) => `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`
+  const isDoubleSale = unplaced(order).length > 0
+  const wasGivenUp = (lostIn: string) =>
+    order.refunds.some(refund => refund.operationId === lostIn && refund.postponedEventId)
+  // A cancellation is processed order by order, and may not have reached this order yet.
+  const ahead = useEvents(({ byId }) =>
+    keptLines(order).find(line => byId.get(line.eventId)?.status === 'cancelled'),
+  )
+  return (
+    <>
+      {ahead && (
+        <Callout tone="warn" title={text.cancelled(ahead.eventName, when(ahead.eventStart))}>
+          {text.inAMoment}
+        </Callout>
+      )}
+      {losses?.map(({ lostIn, name, start, isCancelled, rebookedIn }) => (
+        <Callout
+          key={lostIn}
+          tone="warn"
+          title={text[isCancelled && !wasGivenUp(lostIn) ? 'cancelled' : isDoubleSale ? 'clash' : 'gaveUp'](
+            name,
+            when(start),
+          )}
+        >
+          {rebookedIn ? (
+            <Link href={orderPath(rebookedIn.orderId)} className="text-accent underline">
+              {(rebookedIn.isGivenBack ? text.hadOtherDate : text.hasOtherDate)(rebookedIn.number)}
+            </Link>
+          ) : (
+            order.refunds
+              .filter(refund => refund.operationId === lostIn && refund.amountMinor > 0)
+              .map(refund => (
+                <p key={refund.refundId} className="text-ink text-title">
+                  {refund.status === 'due'
+                    ? ordersText.isDueBack(refund.amountMinor, order.currency, dueWay(refund))
+                    : ordersText.did.refund(refund.amountMinor, order.currency, refund.method)}
+                </p>
+              ))
+          )}
+        </Callout>
+      ))}
+      {postponed?.map(({ eventId, name, start }) => (
+        <Callout
+          key={eventId}
+          tone="warn"
+          title={text[isDoubleSale ? 'clash' : 'postponed'](name, when(start))}
+        >
+          {order.status === 'reserved'
+            ? text.staysReserved
+            : order.lines.length > 0
+              ? text.stayValid
+              : text.noPlace}
+        </Callout>
+      ))}
+    </>
+  )
+}
+
+/** Shows that another user or till changed the order while it was open. The page already displays the new state. */
+export function ChangedElsewhere({ view: { order, people } }: { view: OrderView }) {
+  const known = useRef(order.steps?.length ?? 0)
+  const [news, setNews] = useState<OrderStep>()
+  const username = useUser()?.username
+  const till = useTerminal(({ welcome }) => welcome?.terminalId)
+
+  useEffect(() => {
+    const all = order.steps ?? []
+    const last = all.length > known.current ? all.at(-1) : undefined
+    known.current = all.length
+    if (last && (last.by !== username || last.terminalId !== till)) setNews(last)
+  }, [order, username, till])
+
+  if (!news) return null
+  const { action, by, terminalId } = news
+  const what = ordersText.what[action] ?? ordersText.otherStep
+  return (
+    <Callout tone="warn" title={ordersText.changedElsewhere(what, people[by] ?? by, terminalId)}>
+      <Button kind="quiet" size="small" className="-ml-2.5" onClick={() => setNews(undefined)}>
+        {ordersText.tidy}
+      </Button>
+    </Callout>
+  )
+}
+
+/** Warns the cashier, before any refund, that these customers have already been admitted. */
+export function UsedCallout({ used = [], order }: Pick<OrderView, 'used' | 'order'>) {
+  const timeZone = useTimeZone()
+  const scannedBefore =
+    order.elsewhere?.tickets.filter(ticket => ticket.wasScanned && !ticket.isCancelled).length ?? 0
+  if (used.length === 0) return null
+  const when = ({ at }: { at: string }) => `${shortDay(at, timeZone)} ${timeOfDay(at, timeZone)}`
+  const times = [...new Set(used.map(when))]
+  return (
+    <Callout tone="warn" title={laterText.doorText.usedTickets(used.length)}>
+      {times.slice(0, timesAtMost).map(time => {
+        const labels = used.filter(entry => when(entry) === time).map(entry => entry.placeLabel)
+        return <p key={time}>{`${placesInWords(labels, labels.length)}: ${time}`}</p>
+      })}
+      {times.length > timesAtMost && '…'}
+      {scannedBefore > 0 && <p>{laterText.doorText.scannedBefore(scannedBefore)}</p>}
+    </Callout>
+  )
+}
+
+/** Warns the cashier, before a refund or exchange, that a ticket's performance is over. */
+export function OverCallout({ over = [] }: Pick<OrderView, 'over'>) {
+  const timeZone = useTimeZone()
+  const [first] = over
+  if (!first) return null
+  const name = performanceName({ eventName: first.name, eventStart: first.start }, timeZone)
+  return (
+    <Callout
+      tone="warn"
+      title={over.length > 1 ? ordersText.areOver(over.length) : ordersText.isOver(name)}
+    />
+  )
+}
+
+/**
+ * Shows a scanned ticket's status, unless it is simply valid. Without a scan, it warns if the customer's tickets still
+ * show their seats from before a move.
+ */
+export function PaperCallout({
+  view: { order, losses },
+  code,
+}: {
+  view: OrderView
+  code: string | undefined
+}) {
+  // A ticket for a cancelled performance still entitles its holder to a refund.
+  const cancelled = (losses ?? [])
+    .filter(({ isCancelled }) => isCancelled)
+    .flatMap(({ eventId, lostIn }) => linesLost(order, eventId, lostIn))
+  const standing = [...keptLines(order), ...cancelled]
+  const ticket = scannedIn(order, code, standing)
+  const paper = ticket && scannedPaper(order, ticket, standing)
+  // If a ticket is invalidated while its order is open, it was still valid when scanned, so it needs no warning.
+  const [whenScanned] = useState(paper?.is)
+  const hasEnded = (is: typeof whenScanned) => is === 'given-up' || is === 'replaced'
+  if (hasEnded(paper?.is) && !hasEnded(whenScanned)) return null
+  // The cancellation callout already explains why this ticket is no longer valid.
+  if (paper?.is === 'valid' && cancelled.includes(paper.line)) return null
+  if (paper?.is === 'given-up') return <Callout tone="danger" title={ordersText.paper.givenUp} />
+  if (paper?.is === 'replaced')
+    return (
+      <Callout tone="danger" title={ordersText.paper.replaced}>
+        {(paper.line.issue ? ordersText.paper.replacedBy : ordersText.paper.replacedByList)(
+          placeWords(paper.line),
+        )}
+      </Callout>
+    )
+  if (paper?.was)
+    return (
+      <Callout tone="ok" title={ordersText.paper.moved(placeWords(paper.line))}>
+        {ordersText.paper.movedFrom(placeWords(paper.was))}
+      </Callout>
+    )
+  const outdated = keptLines(order).filter(line => seatOnPaper(order, line)).length
+  if (outdated === 0) return null
+  return (
+    <Callout tone="warn" title={ordersText.paper.outdated(outdated)}>
+      {ordersText.paper.outdatedNext}
+    </Callout>
+  )
+}

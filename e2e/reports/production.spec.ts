@@ -40,9 +40,9 @@ test(
     await expect(page.getByRole('combobox', { name: 'Compared with', exact: true })).toHaveValue(
       /Weighmaster/,
     )
-    await expect(page.getByText(/the first night: \D+[1-9][\d.]*% sold.*Ticket sales: €/)).toBeVisible()
+    await expect(page.getByText(/the first night: \D+[1-9][\d.]*% sold against \d/)).toBeVisible()
     expect(await readFile(await reports.export('Table as CSV'), 'utf8')).toContain('Potential (EUR)')
-    await page.getByRole('img', { name: /^Ticket sales/ }).click()
+    await page.getByRole('img', { name: /^Share sold/ }).click()
     await expect(page).toHaveURL(/orders\?.*until=.*productionId=salt-road/)
 
     await reports.openReport('Prices', 'Prices by zone')

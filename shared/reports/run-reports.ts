@@ -32,6 +32,8 @@ export const runReports = {
     firstNight: { heading: 'firstNight', kind: 'day' },
     lastNight: { heading: 'lastNight', kind: 'day' },
     sold: selling.sold,
+    /** The capacity of its largest date. */
+    capacity: { heading: 'places', kind: 'count' },
   },
   'run-dates': {
     eventId,

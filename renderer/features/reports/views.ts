@@ -21,7 +21,7 @@ export interface ReportView {
   pages: readonly [ViewPage, ...ViewPage[]]
   /** The label of the field that chooses among several pages. */
   choice?: string
-  /** The view does not inherit filters from other views, because they could silently narrow a mailing or affect a payout. */
+  /** The view does not inherit filters from other views, because they could hide a debt, narrow a mailing or affect a payout. */
   opensUnfiltered?: true
   /** The view has only the date and currency filters, so it passes no other filters on to the next view. */
   isOfWholeVenue?: true
@@ -101,7 +101,7 @@ export const sidebar: Record<string, readonly ReportView[]> = {
     sales,
     single(page('orders')),
     single(page('donors')),
-    single({ path: 'receivables', text: receivablesText.page }),
+    { ...single({ path: 'receivables', text: receivablesText.page }), opensUnfiltered: true },
   ],
   [groups.performances]: [occupancy, single(page('production'), ProductionPage), prices],
   [groups.audience]: [customers, single(page('first-visits')), attendance],

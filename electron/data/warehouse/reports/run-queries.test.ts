@@ -73,6 +73,10 @@ it('totals 400 dates spanning three calendar years, excluding a separate date wi
   expect((await read('stock-by-production', { productionId })).map(row => row.at(-2))).toEqual([1_200])
 })
 
+it('gives a run the capacity of one date', async () => {
+  expect((await read('runs', { productionId: 'long' }))[0]?.slice(-2)).toEqual([400, 4])
+})
+
 it('totals a price across the run, and finds its orders on every date', async () => {
   const filter = { productionId: 'long', priceKey: ':seat:adult' }
   expect(await read('tickets-by-production', filter)).toEqual([

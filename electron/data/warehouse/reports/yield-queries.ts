@@ -40,8 +40,10 @@ const night = (end: 'min' | 'max') => `coalesce(${end}(day) FILTER (${isPlayed})
 /** The queries for shared/reports/run-reports.ts; see queries.ts. */
 export const yieldQueries = {
   runs: `
-    SELECT production_id, ${usualName}, min_by(type, starts_at), currency, ${night('min')}, ${night('max')}, ${total('sold')}
-    FROM chosen_events LEFT JOIN sold USING (event_id) GROUP BY production_id, currency ORDER BY 5 DESC, 1, 4`,
+    SELECT production_id, ${usualName}, min_by(type, starts_at), currency, ${night('min')}, ${night('max')}, ${total('sold')},
+      coalesce(max(capacity), 0)
+    FROM chosen_events LEFT JOIN sold USING (event_id) LEFT JOIN house USING (event_id)
+    GROUP BY production_id, currency ORDER BY 5 DESC, 1, 4`,
   'run-dates': `${run}
     SELECT event_id, starts_at, ${dateStatus}, ${total('capacity')},
       ${total('reserved')}, ${selling()}, ${total('potential')}

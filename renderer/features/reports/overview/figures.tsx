@@ -67,7 +67,9 @@ export function SalesFigures({ now, earlier, told }: SalesFiguresProps) {
 }
 
 /** The whole venue's advance and receivables as of now, whatever the page's filter. */
-export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelection }) {
+export function Balances(props: { page: ReportPage; asked: ReportSelection; isFiltered: boolean }) {
+  const { page, asked, isFiltered } = props
+  const scope = isFiltered && text.wholeVenue
   const money = (minor: number) => moneyText(minor, page.currency)
   const overdue = totalOf(page, 'receivables', 'overdue')
   const look = 'relative justify-center px-4 py-2.5 print:shadow-none'
@@ -75,7 +77,11 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
     <div className="grid w-56 narrow:w-48 shrink-0 gap-3">
       <Card className={look}>
         <dl>
-          <Figure name={booksText.headings.advance} value={money(totalOf(page, 'advance', 'amount'))}>
+          <Figure
+            name={booksText.headings.advance}
+            scope={scope}
+            value={money(totalOf(page, 'advance', 'amount'))}
+          >
             {text.advance}
           </Figure>
         </dl>
@@ -84,6 +90,7 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
         <dl>
           <Figure
             name={text.receivables}
+            scope={scope}
             meaning={booksText.reports.receivables.about}
             value={money(totalOf(page, 'receivables', 'amount'))}
           >
@@ -103,11 +110,18 @@ export function Balances({ page, asked }: { page: ReportPage; asked: ReportSelec
   )
 }
 
-function Figure(props: { name: string; meaning?: string; value: string; children: ReactNode }) {
+function Figure(props: {
+  name: string
+  meaning?: string
+  scope?: string | false
+  value: string
+  children: ReactNode
+}) {
   return (
     <div>
       <dt className="relative z-1 w-fit text-ink-soft text-meta">
         <FigureName name={props.name} meaning={props.meaning} />
+        {props.scope && ` · ${props.scope}`}
       </dt>
       <dd
         className={classes(
@@ -138,7 +152,7 @@ function Change({ share }: { share: number | undefined }) {
 
 /** The period's sales, compared with the earlier period and with the venue's target. */
 export function SalesCard(props: OverviewFigures) {
-  const { now, earlier, told, running, legend, targets, readTargets, isWholeVenue, filter } = props
+  const { reading, now, earlier, told, running, legend, targets, readTargets, isWholeVenue, filter } = props
   if (!now || !running) return null
   const { chart, targetMinor = 0, missingOn } = running
   const isMissed = missingOn && Object.values(targets ?? {}).some(Boolean)
@@ -151,6 +165,7 @@ export function SalesCard(props: OverviewFigures) {
         {targets && isWholeVenue && (
           <p className="ml-auto flex items-center gap-2 text-ink-soft text-meta">
             {targetMinor > 0 &&
+              !reading.isOld &&
               overviewText.target.reached(
                 shareText(totalOf(now, 'overview', 'net') / targetMinor),
                 wholeMoneyText(targetMinor, now.currency),

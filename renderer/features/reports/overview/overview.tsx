@@ -75,7 +75,7 @@ export function Overview() {
         <>
           <div className="flex shrink-0 gap-3">
             <SalesCard {...figures} />
-            <Balances page={balances} asked={asked} />
+            <Balances page={balances} asked={asked} isFiltered={!figures.isWholeVenue} />
           </div>
           {upcoming.page && <UpcomingCard {...{ upcoming, told }} />}
         </>

@@ -10,6 +10,7 @@ import { Meter } from '../../../ui/meter'
 import { overviewText } from '../../../ui/text/later'
 import { FigureName } from '../figure-name'
 import { ProductionField } from '../filter/choice-field'
+import { notableGap, standingOf } from '../production/pace'
 import { type ProductionRun, runOf, runsBefore } from '../production/runs'
 import { addressOf } from '../rules/asked'
 import { columnName, columnOf, type ReportRow } from '../rules/table'
@@ -18,8 +19,6 @@ import { rowsOf } from '../use-reports'
 import type { Upcoming } from './use-upcoming'
 
 const text = overviewText.upcoming
-/** A smaller gap, in percentage points, is within the usual variation between productions. */
-const behindFrom = 5
 const cell = 'h-8 whitespace-nowrap border-line border-t px-2.5 first:pl-4 last:pr-4 narrow:px-1.5'
 const figure = classes(cell, 'figures text-right')
 
@@ -29,7 +28,7 @@ function gapOf(row: ReportRow) {
   const gap = valueIn(row, 'gap')
   return gap === null ? undefined : Math.round(Number(gap) * 100)
 }
-const isBehind = (row: ReportRow) => (gapOf(row) ?? 0) <= -behindFrom
+const isBehind = (row: ReportRow) => standingOf(gapOf(row) ?? 0) === 'behind'
 
 interface UpcomingProps {
   upcoming: Upcoming
@@ -67,7 +66,7 @@ export function UpcomingCard({ upcoming, told }: UpcomingProps) {
               {heading('starts', cell)}
               {heading('sold', figure)}
               {heading('gross', figure)}
-              {heading('gap', figure, text.gapMeaning(behindFrom))}
+              {heading('gap', figure, text.gapMeaning(notableGap))}
               {heading('against', classes(cell, 'w-[28%]'))}
             </tr>
           </thead>
@@ -90,7 +89,7 @@ function PerformanceRow({ row, upcoming, told }: UpcomingProps & { row: ReportRo
   const gap = gapOf(row)
   return (
     <tr className="relative not-print:hover:bg-hover/60 print:break-inside-avoid">
-      <td className={classes(cell, 'max-w-0 truncate')}>
+      <td className={classes(cell, 'max-w-0 truncate print:whitespace-normal')}>
         <Link
           href={addressOf('/reports/production', { productionId, currency: told.currency, against })}
           dir="auto"
@@ -142,9 +141,9 @@ function ComparisonPicker({ run, upcoming }: { run: ProductionRun; upcoming: Upc
     <Popover.Root>
       <Popover.Trigger
         title={name}
-        className="relative flex h-7 max-w-full items-center gap-1 outline-offset-0 hover:text-accent"
+        className="relative flex h-7 max-w-full items-center gap-1 text-left outline-offset-0 hover:text-accent print:h-auto"
       >
-        <span className="truncate">{name}</span>
+        <span className="truncate print:whitespace-normal">{name}</span>
         <ChevronDown size={13} aria-hidden className="shrink-0 print:hidden" />
       </Popover.Trigger>
       <Popover.Portal>

@@ -26,12 +26,18 @@ const daysIn = (paced: Paced | undefined) => paced?.rows.map(row => Number(row[d
 const totalBy = (rows: Paced['rows'], figure: PaceFigure, days: number): number =>
   Number(rows.findLast(row => Number(row[daysAt]) >= days)?.[columnOf('run-pace', figure).at] ?? 0)
 
+/** A smaller gap, in percentage points, is within the usual variation between productions. */
+export const notableGap = 5
+
+/** The verdict on a gap in share sold, given in whole percentage points. */
+export const standingOf = (gap: number) =>
+  Math.abs(gap) < notableGap ? 'even' : gap > 0 ? 'ahead' : 'behind'
+
 /** Compares two runs by share sold, because a longer run is nearly always ahead in money and tickets. */
 export function paceStatusOn(days: number, current: Paced['rows'], other: Paced['rows']): string {
   const [now, then] = [totalBy(current, 'full', days), totalBy(other, 'full', days)]
-  const [nowText, thenText] = [shareText(now), shareText(then)]
-  const status = nowText === thenText ? 'even' : now > then ? 'ahead' : 'behind'
-  return `${runsText.pace.point(days)}: ${runsText.pace.standing[status](nowText, thenText)}.`
+  const status = standingOf(Math.round(now * 100) - Math.round(then * 100))
+  return `${runsText.pace.point(days)}: ${runsText.pace.standing[status](shareText(now), shareText(then))}.`
 }
 
 /** A day without sales repeats the previous total. Future days have no value. */

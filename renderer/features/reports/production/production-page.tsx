@@ -86,7 +86,9 @@ const nameOf = (figure: PaceFigure) => columnName(columnOf('run-pace', figure))
  * @param pages the report results for the run and for `other`
  */
 function usePace({ run, today, told }: ChosenRun, other: ProductionRun | undefined, pages?: ReportPage[]) {
-  const [wanted, onValue] = useState<PaceFigure>('sales')
+  const [picked, onValue] = useState<PaceFigure>()
+  // A comparison opens on the figure that it is judged by.
+  const wanted = picked ?? (other ? 'full' : 'sales')
   const isForeign = other !== undefined && other.currency !== run?.currency
   const figures = paceFigures.filter(paceFigure => !isForeign || paceFigure !== 'sales')
   const figure = figures.includes(wanted) ? wanted : 'sold'

@@ -11,6 +11,7 @@ const run = (productionId: string, firstNight: string, more?: Partial<Production
   firstNight,
   lastNight: firstNight,
   sold: 10,
+  capacity: 600,
   ...more,
 })
 const today = '2026-12-30'
@@ -42,6 +43,12 @@ it('compares with a run of the same name, then the last finished run of its type
   const found = [panto, spring, lastPanto].map(run => mostAlike(runsBefore(runs, run), run, today))
   expect(found).toEqual([lastPanto, play, undefined])
   expect(mostAlike(runs, run('jazz', today, { type: 'Jazz' }), today)).toBeUndefined()
+})
+
+it('prefers an earlier run in a room of similar size', () => {
+  const inLoft = run('reading', '2026-02-01', { capacity: 90 })
+  const alike = (capacity: number) => mostAlike([play, inLoft], { ...spring, capacity }, today)
+  expect([80, 500, 5_000].map(alike)).toEqual([inLoft, play, play])
 })
 
 const paced = (of: ProductionRun, ...totals: [days: number, sold: number][]) => ({
@@ -78,9 +85,14 @@ it('groups refunds made long after the last night into one final point', () => {
   ])
 })
 
-it('reports a larger run as behind when it took more money but sold a smaller share', () => {
+it.each([
+  [0.6, 'behind, with 55% sold against 60%'],
+  [0.59, 'about level, with 55% sold against 59%'],
+  [0.51, 'about level, with 55% sold against 51%'],
+  [0.5, 'ahead, with 55% sold against 50%'],
+])('judges a larger run by its share sold, from a gap of five points: %d', (earlier, verdict) => {
   const rows = (sold: number, full: number) => [
     Object.assign(['', '', 2, sold, sold, sold], { [columnOf('run-pace', 'full').at]: full }),
   ]
-  expect(paceStatusOn(2, rows(1_650, 0.55), rows(590, 0.59))).toContain('behind, with 55% sold against 59%')
+  expect(paceStatusOn(2, rows(1_650, 0.55), rows(590, earlier))).toContain(verdict)
 })

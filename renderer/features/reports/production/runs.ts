@@ -11,11 +11,13 @@ export interface ProductionRun {
   firstNight: string
   lastNight: string
   sold: number
+  /** The capacity of its largest date. */
+  capacity: number
 }
 
 /** @param rows the rows of the `runs` report, latest first */
 export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
-  rows.map(([productionId, name, type, currency, firstNight, lastNight, sold]) => ({
+  rows.map(([productionId, name, type, currency, firstNight, lastNight, sold, capacity]) => ({
     productionId: String(productionId),
     name: String(name),
     type: String(type),
@@ -23,6 +25,7 @@ export const runsOf = (rows: readonly ReportRow[]): ProductionRun[] =>
     firstNight: String(firstNight),
     lastNight: String(lastNight),
     sold: Number(sold),
+    capacity: Number(capacity),
   }))
 
 const bestSelling = (runs: readonly ProductionRun[]) =>
@@ -61,6 +64,7 @@ export function mostAlike(
     other => other.name === run.name,
     other => other.type === run.type,
     other => other.lastNight < today,
+    other => other.capacity <= 2 * run.capacity && run.capacity <= 2 * other.capacity,
   ]
   const akin = earlier.filter(({ name, type }) => name === run.name || type === run.type)
   return likenesses.reduce((left, is) => (left.some(is) ? left.filter(is) : left), akin)[0]

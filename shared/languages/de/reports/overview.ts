@@ -33,6 +33,7 @@ export const overviewText: Catalogue['overviewText'] = {
     due: amount => `${amount} noch zu erstatten`,
     wasDue: amount => `${amount} weniger zu erstatten`,
     advance: 'Eingenommen für alle kommenden Vorstellungen',
+    wholeVenue: 'ganzes Haus',
     receivables: 'Forderungen',
     overdue: amount => `${amount} überfällig`,
     noneOverdue: 'Nichts ist überfällig',

@@ -20,7 +20,7 @@ export const runsText: Catalogue['runsText'] = {
     standing: {
       ahead: (now, then) => `vorn, mit ${now} Auslastung gegenüber ${then}`,
       behind: (now, then) => `zurück, mit ${now} Auslastung gegenüber ${then}`,
-      even: now => `beide bei ${now} Auslastung`,
+      even: (now, then) => `etwa gleichauf, mit ${now} Auslastung gegenüber ${then}`,
     },
     totals: (figure, now, then) => `${figure}: ${now} gegenüber ${then}.`,
     against: 'gegen',

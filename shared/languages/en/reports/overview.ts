@@ -34,6 +34,7 @@ export const overviewText = {
     due: (amount: string) => `${amount} more is due`,
     wasDue: (amount: string) => `${amount} less is due`,
     advance: 'Taken for all performances that are still to come',
+    wholeVenue: 'whole venue',
     receivables: 'Receivables',
     overdue: (amount: string) => `${amount} overdue`,
     noneOverdue: 'Nothing is overdue',

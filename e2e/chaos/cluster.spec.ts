@@ -16,7 +16,7 @@ test(
     await new SignInPage(page).signInAs('admin')
     await page.getByRole('link', { name: 'Cluster' }).click()
     await expect(page.getByText(/A test write took/)).toBeVisible()
-    await expect(page.getByText(/^T01.* has the only copy of the data. Sales stop if it fails/)).toBeVisible()
+    await expect(page.getByText(/^All the data is on T01.*. Sales stop if it fails/)).toBeVisible()
     await expectAccessible(page)
 
     await page.getByRole('link', { name: 'Maintenance' }).click()

@@ -1,14 +1,14 @@
 import type { Clock } from '../platform/clock'
-import type { Beat } from './presence'
 
 /** How long a confirmation counts towards the admin statistics. */
 const keptMs = 15 * 60_000
 /** How many recent confirmations are used to calculate the latency shown on every screen. */
 const latest = 15
 
-/** How long the cluster took to confirm this terminal's guarded writes. */
+/** How long the cluster took to confirm a series of writes. */
 export interface Confirmations {
-  add(beat: Beat): void
+  add(ms: number): void
+  onAdd(listener: (ms: number) => void): void
   /** The last confirmation. `at` is in milliseconds since the epoch. */
   readonly last: { at: number; ms: number } | undefined
   /** The median of the latest confirmations, in milliseconds. */
@@ -19,6 +19,7 @@ export interface Confirmations {
 
 export function createConfirmations(clock: Pick<Clock, 'now' | 'monotonic'>): Confirmations {
   const confirmed: { at: number; ms: number }[] = []
+  const listeners: ((ms: number) => void)[] = []
   let last: Confirmations['last']
   /** Drops old confirmations even when no new ones arrive, because they no longer reflect the current state. */
   const recent = () => {
@@ -27,11 +28,12 @@ export function createConfirmations(clock: Pick<Clock, 'now' | 'monotonic'>): Co
     return confirmed
   }
   return {
-    add(beat) {
-      if (!beat.confirmed) return
-      last = { at: clock.now(), ms: beat.ms }
-      recent().push({ at: clock.monotonic(), ms: beat.ms })
+    add(ms) {
+      last = { at: clock.now(), ms }
+      recent().push({ at: clock.monotonic(), ms })
+      for (const listener of listeners) listener(ms)
     },
+    onAdd: listener => void listeners.push(listener),
     get last() {
       return last
     },

@@ -135,7 +135,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       if (!failing || failing.failure.reason === 'no-space') full = failing
       else if (failing.failure.kind === 'refused') full = undefined
       hasSaved ||= beat.confirmed
-      confirmations.add(beat)
+      if (beat.confirmed) confirmations.add(beat.ms)
       look()
     },
     disk(fault) {

@@ -262,7 +262,7 @@ const historyPoint = z.object({
   slot: z.number().int(),
   /** When the slot began. */
   at: z.iso.datetime(),
-  /** The slowest test write, including any wait for an election. Absent if none was confirmed. */
+  /** The longest wait for a test write, including its failed attempts. Absent if none was confirmed. */
   writeMs: z.number().optional(),
   /** The number of new orders at all tills. */
   sales: z.number().int(),

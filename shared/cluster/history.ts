@@ -1,5 +1,8 @@
 import type { HistoryPoint } from './contract'
 
+/** A disk sync (p99) above this is slow. It is the threshold of etcd's own alert. */
+export const slowFsyncMs = 500
+
 export const slotMs = 10_000
 const slotsKept = 360
 

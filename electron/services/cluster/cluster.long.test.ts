@@ -29,6 +29,9 @@ describe('cluster tasks', () => {
     const { pauseMs = 0 } = open.panel.state().task ?? {}
     expect(pauseMs).toBeGreaterThan(50)
     expect(pauseMs).toBeLessThan(promisedMs(5_000))
+    const chartedMs = Math.max(...open.panel.history.since().map(({ writeMs = 0 }) => writeMs))
+    expect(Math.round(chartedMs)).toBeGreaterThanOrEqual(pauseMs)
+    expect(open.panel.state().confirmation?.slowMs).toBeLessThanOrEqual(chartedMs)
     expect(open.panel.state().events.map(({ is, node }) => [is, node])).toEqual(
       expect.arrayContaining([
         ['node-silent', leader],

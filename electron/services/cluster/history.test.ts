@@ -38,6 +38,13 @@ it('keeps one hour in ten-second slots, even if the clock is set back', () => {
   ])
 })
 
+it('summarises the same writes that it charts', () => {
+  const { history } = open()
+  for (const ms of [4, 1_600, 5]) history.noteWrite(ms)
+  expect(history.since()).toMatchObject([{ writeMs: 1_600 }])
+  expect(history.lately).toEqual({ medianMs: 5, slowMs: 1_600, count: 3 })
+})
+
 it('marks a new leader, but not the first one, a re-election or a new name', () => {
   const { time, history } = open()
   const leads = { role: 'leader' } as const

@@ -1,16 +1,24 @@
 import type { ClusterNode, HistoryPoint } from '#shared/cluster/contract'
 import { slotMs, withPoints } from '#shared/cluster/history'
 import type { Clock } from '../../platform/clock'
+import { type Confirmations, createConfirmations } from '../../terminal/confirmations'
 
 /** The last hour of write latency, sales, leader changes and outages. It is kept in memory only. */
 export class History {
   #clock: Pick<Clock, 'now' | 'monotonic'>
+  #writes: Confirmations
   #points: HistoryPoint[] = []
   #leader: string | undefined
   #isOutage = false
 
   constructor(clock: Pick<Clock, 'now' | 'monotonic'>) {
     this.#clock = clock
+    this.#writes = createConfirmations(clock)
+  }
+
+  /** Summarises the same writes that the points show. */
+  get lately(): Confirmations['lately'] {
+    return this.#writes.lately
   }
 
   /** The points from `slot` onwards, oldest first. */
@@ -19,6 +27,7 @@ export class History {
   }
 
   noteWrite(ms: number): void {
+    this.#writes.add(ms)
     const point = this.#current()
     point.writeMs = Math.max(point.writeMs ?? 0, ms)
   }

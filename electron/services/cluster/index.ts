@@ -18,6 +18,7 @@ import { createClusterPanel } from './service'
 import { keepShelf } from './shelving'
 
 export { longestPause } from './longest-pause'
+export type { ClusterPanel } from './service'
 
 export const clusterCapability = capability({
   start(

@@ -7,11 +7,13 @@ const leaseTtlSeconds = 5
 
 /**
  * Writes to the cluster repeatedly, like a till with pending sales, until `signal` aborts.
+ * @param onPause called as soon as a successful write ends the longest pause so far
  * @returns the longest time without a successful write, in milliseconds
  */
 export async function longestPause(
   connection: Pick<Connection, 'leases'>,
   signal: AbortSignal,
+  onPause?: (ms: number) => void,
 ): Promise<number> {
   let longestMs = 0
   let confirmedAt = performance.now()
@@ -22,6 +24,7 @@ export async function longestPause(
       () => false,
     )
     const now = performance.now()
+    if (confirmed && now - confirmedAt > longestMs) onPause?.(now - confirmedAt)
     longestMs = Math.max(longestMs, now - confirmedAt)
     if (confirmed) confirmedAt = now
     await new Promise(resolve => setTimeout(resolve, everyMs))

@@ -56,7 +56,7 @@ export function withOwnNodes(task: WithOwnNodes, options: WorkOptions): ClusterT
       const nodes = withoutNeeding(task.node)
       return async step => {
         const over = new AbortController()
-        const measured = longestPause(connection, over.signal)
+        const measured = longestPause(connection, over.signal, options.onPause)
         try {
           step({ is: 'down', node: task.node })
           nodes.stopNode(task.node)

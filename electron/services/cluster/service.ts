@@ -6,6 +6,7 @@ import type { MonitoredNode } from '../../cluster/etcd/health'
 import { mayFail } from '../../cluster/etcd/health/may-fail'
 import { type ObservableState, toldState } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
+import type { Confirmations } from '../../terminal/confirmations'
 import { statesOf } from '../../terminal/states'
 import { addsToComputers, ComputerChanges } from './computer-events'
 import { Diary, type DiaryOptions, type Happened } from './diary'
@@ -17,7 +18,7 @@ import { type ClusterTasks, createTasks, type TaskOptions } from './tasks'
 
 /** The admin's view of the cluster: the health of its nodes, and the effect on sales. */
 export interface ClusterPanel extends ObservableState<ClusterHealth> {
-  history: Pick<History, 'since' | 'noteSales'>
+  history: Pick<History, 'since' | 'noteSales' | 'noteWrite'>
   /** @throws Refusal `CLUSTER_BUSY`, `NOT_OWN_CLUSTER`, `QUORUM_AT_RISK`, `NODE_SILENT`, `NOT_FOUND`, `NODE_EXISTS` */
   begin: ClusterTasks['begin']
   callOff: ClusterTasks['callOff']
@@ -28,14 +29,11 @@ export interface ClusterPanel extends ObservableState<ClusterHealth> {
 }
 
 export interface ClusterPanelOptions
-  extends Omit<TaskOptions, 'onChange'>,
+  extends Omit<TaskOptions, 'onChange' | 'onPause'>,
     Pick<SpaceOptions, 'fillings'>,
     Pick<DiaryOptions, 'diary'> {
-  /** How long this terminal's guarded writes took, in milliseconds. */
-  confirmations: {
-    readonly last: { at: number; ms: number } | undefined
-    readonly lately: { medianMs: number; slowMs: number; count: number } | undefined
-  }
+  /** How long this terminal's heartbeats took. */
+  confirmations: Pick<Confirmations, 'last' | 'onAdd'>
   /** The number of open baskets across all tills. */
   openBaskets(): number
   /** The terminal that ran the nodes, if it was closed. */
@@ -73,6 +71,10 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const changes = new Changes()
   const computerChanges = new ComputerChanges()
   const history = new History(clock)
+  const noteWrite = (ms: number) => history.noteWrite(ms)
+  if (confirmations.last) noteWrite(confirmations.last.ms)
+  confirmations.onAdd(noteWrite)
+  health.onWrite(noteWrite)
   const standby = watchStandby(options)
   const spaceOf = watchSpace({
     ...options,
@@ -83,7 +85,6 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   let task: TaskState | undefined
   let restoredAt: string | undefined
   let errorsAt: string | undefined
-  let lastBeat = confirmations.last
 
   const eventsUpTo = (picture: ClusterSnapshot): Happened[] => {
     const now = clock.monotonic()
@@ -135,10 +136,8 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     }
     const { limitBytes, ...space } = spaceOf(nodes, pausingIn(task))
     if (limitBytes) diary.noteLimit(limitBytes)
-    const { last, lately } = confirmations
-    // A busy till sends no test writes other than its heartbeats.
-    if (last && last !== lastBeat) history.noteWrite(last.ms)
-    lastBeat = last
+    const { last } = confirmations
+    const { lately } = history
     // A till reports the `selling` phase even before its first write, so wait for that write.
     if (phase === 'full' || (phase === 'selling' && last)) diary.noteFull(phase === 'full', since)
     const { lastVerified, nextAt, problem, stick } = options.backups()
@@ -165,6 +164,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   const { set, ...told } = toldState(look())
   const tasks = createTasks({
     ...options,
+    onPause: noteWrite,
     onChange(state) {
       if (state.task.task === 'make-room' && (state.phase !== 'running' || !state.step))
         diary.note({ is: ofMakingRoom[state.phase] })
@@ -177,7 +177,6 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     void standby.poll()
     set(look())
   })
-  health.onWrite(ms => history.noteWrite(ms))
   const closed = new AbortController()
   async function follow(recovering: ObservableState<boolean>) {
     for await (const _ of statesOf(recovering, closed.signal)) set(look())

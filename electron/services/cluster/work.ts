@@ -17,6 +17,8 @@ export interface WorkOptions {
   status?(): Pick<TerminalStatus, 'phase' | 'since'>
   /** How long a node is down in a drill. */
   drillMs?: number
+  /** Receives the pauses that a drill measures, as they end. */
+  onPause?: (ms: number) => void
 }
 
 /**

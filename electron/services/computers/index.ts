@@ -3,13 +3,16 @@ import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
+import type { ClusterPanel } from '../cluster'
 import type { InvitationService } from '../tills'
 import { rememberingManagers } from './managers'
 import { createComputers } from './service'
 
 /** The rest of this folder must work while the cluster is unreachable, so the application starts it before any capability. */
 export const computersCapability = capability({
-  start: (terminal: Terminal & { computer: Computer; invitations: InvitationService }) => ({
+  start: (
+    terminal: Terminal & { computer: Computer; invitations: InvitationService; cluster: ClusterPanel },
+  ) => ({
     computers: createComputers(terminal, terminal.computer.home),
   }),
   backgroundJobs(terminal) {

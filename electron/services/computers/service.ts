@@ -12,7 +12,7 @@ import { takeTurn } from '../../terminal/cluster-turn'
 import type { Home } from '../../terminal/home'
 import { recordLater } from '../../terminal/record-later'
 import { statesOf } from '../../terminal/states'
-import { longestPause } from '../cluster'
+import { type ClusterPanel, longestPause } from '../cluster'
 import { revokeTicketKey } from '../codes'
 import { addressNear, type InvitationService } from '../tills'
 
@@ -20,7 +20,7 @@ const drillsWithinMs = 60_000
 
 /** Passes an admin's decisions on to the node agent, and records them in the audit trail. */
 export function createComputers(
-  terminal: Terminal & { invitations: InvitationService },
+  terminal: Terminal & { invitations: InvitationService; cluster: ClusterPanel },
   home: Home,
 ): Service<'computers', 'setVotes' | 'setKeepsData' | 'replace' | 'reportStolen' | 'drill'> {
   const { connection, replica, terminalId, invitations, clock, signal } = terminal
@@ -86,7 +86,7 @@ export function createComputers(
         since: instantOf(clock),
       })
       const over = new AbortController()
-      const measured = longestPause(connection, over.signal)
+      const measured = longestPause(connection, over.signal, ms => terminal.cluster.history.noteWrite(ms))
       try {
         await nodeAgent().ask('drill', id)
         await untilServing(id, false)

@@ -1,4 +1,5 @@
 import type { ClusterFinding } from '#shared/cluster/contract'
+import { slowFsyncMs } from '#shared/cluster/history'
 import { keepsUsersApart, meetsFloor } from '../local/obtain/versions'
 import type { MemberStatus } from '../model'
 import type { MonitoredNode } from './node'
@@ -9,7 +10,7 @@ import { countsOverMs } from './pace'
  * milliseconds, counts are per fifteen minutes, and shares are fractions.
  */
 export const troubleAt = {
-  fsyncMs: 500,
+  fsyncMs: slowFsyncMs,
   commitMs: 250,
   peerMs: 150,
   leaderChanges: 4,

@@ -14,7 +14,7 @@ export interface HealthWatch {
   readonly mayMaintain: boolean
   /** @returns a function that removes the listener */
   onChange(listener: () => void): () => void
-  /** Reports how long each test write took, including any wait for an election. */
+  /** Reports how long each test write took, including its failed attempts. */
   onWrite(listener: (ms: number) => void): void
   /** Polls the nodes every second until the returned function is called. Used while a health page is open. */
   lookClosely(): () => void

@@ -12,7 +12,7 @@ const deadlineMs = 900
  * Sends a no-op write whenever no other write has been confirmed for a second. The write needs a quorum with working
  * disks.
  * @param onChange called when the state changes; the initial state is `there`
- * @param onWrite called with the duration of each confirmed write, including any wait for an election
+ * @param onWrite called with the duration of each confirmed write, including its failed attempts
  */
 export function watchQuorum(
   connection: Pick<Connection, 'confirm' | 'confirmedAt'>,
@@ -33,7 +33,7 @@ export function watchQuorum(
         continue
       }
       const before: Quorum = quorum
-      if (before !== 'electing') firstAsked = asked
+      if (before === 'there') firstAsked = asked
       // After a missed response, query all members concurrently. Several may be down, and one response is enough.
       const answered = await isAnswered(connection, before !== 'there')
       quorum = answered ? 'there' : before === 'there' ? 'electing' : 'lost'

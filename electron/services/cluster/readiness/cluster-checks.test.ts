@@ -70,6 +70,15 @@ it('counts the cluster’s nodes, not just those this till has an address for', 
   })
 })
 
+it('says when all the copies are on one computer', () => {
+  const on = (...computers: string[]) => {
+    const nodes = computers.map((computer, n) => node(`node-${n}`, { endpoint: `http://${n}`, computer }))
+    return checksOf({ nodes }).nodes()
+  }
+  expect(on('a', 'a', 'a')).toEqual({ is: 'ready', names: [], figure: 3, state: 'together' })
+  expect(on('a', 'b', 'c')).toEqual({ is: 'ready', names: [], figure: 3 })
+})
+
 it('reports no problem if the cluster hides its status from this till’s user', () => {
   const { disks, space } = checksOf({ nodes: [node('a', {})], space: { seenMs: 0 } })
   expect([disks(), space()]).toEqual([

@@ -52,7 +52,8 @@ export function clusterChecks(options: {
       const copies = options.computers?.filter(({ role, isOn }) => role === 'copy' && !isOn) ?? []
       if (silent.length === 0 && copies.length > 0) return { ...about(copies), state: 'copy' }
       if (silent.length === 0 && lacksThirdVoter(options.computers)) return { is: 'mind', state: 'two' }
-      return { ...aboutNodes(silent), figure: nodes.length }
+      const isTogether = new Set(nodes.map(({ computer, name }) => computer ?? name)).size === 1
+      return { ...aboutNodes(silent), figure: nodes.length, ...(isTogether && { state: 'together' }) }
     },
     /** Applies the thresholds of etcd's own alerts to the last five minutes. */
     disks() {

@@ -85,7 +85,7 @@ describe('is there a spare?', () => {
   it('warns when one more failure would stop selling', () => {
     const nodes = [node('a'), node('b'), silent('c')]
     expect(whatMayFail(health({ nodes, mayFail: { computers: 0, nodes: 0 } }))).toMatchObject({
-      value: 'No spare left',
+      value: '1 node down',
       tone: 'warn',
     })
   })

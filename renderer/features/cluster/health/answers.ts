@@ -61,7 +61,7 @@ export function canSell(
 /** @param nodesAt the till that runs the nodes */
 export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnswer {
   const { question, ...text } = healthText.mayFail
-  const { voters: all, needed } = quorumOf(health.nodes)
+  const { voters: all, answering, needed } = quorumOf(health.nodes)
   const { computers, nodes } = health.mayFail
   const on = computersOf(health)
   const asked = health.nodes.filter(({ endpoint }) => endpoint !== undefined).length
@@ -72,10 +72,10 @@ export function whatMayFail(health: ClusterHealth, nodesAt?: string): HealthAnsw
       evidence: text.asked(asked, health.nodes.length),
       tone: 'neutral',
     }
-  if (nodes < 0)
-    return { question, value: text.nothingMore, evidence: text.needed(needed, all), tone: 'danger' }
-  if (all > 1 && nodes === 0)
-    return { question, value: text.nothingMore, evidence: text.needed(needed, all), tone: 'warn' }
+  if (nodes < 0 || (all > 1 && nodes === 0)) {
+    const value = answering < all ? text.down(all - answering) : text.nothingMore
+    return { question, value, evidence: text.needed(needed, all), tone: nodes < 0 ? 'danger' : 'warn' }
+  }
   if (on === 1)
     return {
       question,

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ClusterHealth, ClusterNode } from '#shared/cluster/contract'
+import { slowFsyncMs } from '#shared/cluster/history'
 import { useComputers } from '../../../stores/computers'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
@@ -12,9 +13,6 @@ import { bytes, count, duration } from '../../../ui/text'
 import { healthText as text } from '../../../ui/text/later'
 import { type NodeRow, nodeRows, quotaOf } from './node-rows'
 import { highest, type Period } from './periods'
-
-/** etcd's recommended limit for the 99th percentile of disk sync latency (etcd FAQ, "slow disk"). */
-const advisedFsyncMs = 10
 
 const noteLook = 'block text-ink-faint text-meta'
 
@@ -110,7 +108,7 @@ export function NodeTable({ health, periods }: { health: ClusterHealth; periods:
     <Card className="overflow-hidden narrow:text-meta [&_:is(td,th):first-child]:pl-4 [&_:is(td,th)]:px-2 narrow:[&_:is(td,th)]:px-1">
       <Table caption={text.nodes} columns={columns} rows={rows} rowKey={({ id }) => id} />
       <p className="px-4 py-1.5 text-ink-faint text-meta">
-        {text.explained(advisedFsyncMs)}{' '}
+        {text.explained(slowFsyncMs)}{' '}
         {health.nodes.some(({ endpoint }) => endpoint === undefined) && `${text.notAsked} `}
         {health.nodes.some(node => node.answers && node.quotaBytes === undefined) && text.notReported}
       </p>

@@ -6,8 +6,8 @@ const fine = { question: '', value: '1 node', evidence: 'Everything is safe.', t
 const ofNodes = { sells: fine, backup: fine, mayFail: { ...fine, tone: 'neutral' } } as const
 
 it.each([
-  ['No spare', topologyOf('one', [leader])],
-  ['No spare', topologyOf('one', [leader, onlyTill])],
+  ['Not set up', topologyOf('one', [leader])],
+  ['Not set up', topologyOf('one', [leader, onlyTill])],
   ['Standby', topologyOf('copy', [leader, { role: 'copy' }])],
   ['1 computer', topologyOf('three', [leader, follower, follower])],
   ['No spare left', topologyOf('three', [leader, follower, { isOn: false }])],

@@ -57,7 +57,8 @@ export const healthText: Catalogue['healthText'] = {
     question: 'Gibt es Reserve?',
     computers: howMany => `${count(howMany)} Computer`,
     nodes,
-    nothing: 'Keine Reserve',
+    nothing: 'Nicht angelegt',
+    down: howMany => `${nodes(howMany)} aus`,
     unknown: 'Unbekannt',
     asked: (asked, all) =>
       `Diese Kasse kennt die Adresse von ${count(asked)} der ${nodes(all)}. Ergänzen Sie die anderen unter Zugang.`,
@@ -204,8 +205,8 @@ export const healthText: Catalogue['healthText'] = {
     fsyncMs: 'Disk-Sync',
     version: 'Version',
   },
-  explained: advisedMs =>
-    `Verzug zählt die Änderungen, die ein Knoten noch anwenden muss. Disk-Sync (p99) sollte unter ${duration(advisedMs)} bleiben.`,
+  explained: limitMs =>
+    `Verzug zählt die Änderungen, die ein Knoten noch anwenden muss. Ein Disk-Sync (p99) über ${duration(limitMs)} löst eine Warnung aus.`,
   roles: { leader: 'leitet', follower: 'folgt', learner: 'holt auf' },
   states: {
     well: 'gut',

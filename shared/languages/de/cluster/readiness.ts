@@ -78,10 +78,10 @@ export const readinessText: Catalogue['readinessText'] = {
       unanswered: 'Die Daten des Hauses sind nicht erreichbar: kein Verkauf möglich',
     },
     nodes: {
-      ready: ({ figure = 0 }) =>
+      ready: ({ figure = 0, state }) =>
         isOne(figure)
           ? 'Die Daten des Hauses sind erreichbar'
-          : `Jeder Verkauf wird ${count(figure)}-fach gespeichert`,
+          : `Jeder Verkauf wird ${count(figure)}-fach gespeichert${state === 'together' ? ', aber nur auf einem Computer' : ''}`,
       wrong: finding =>
         finding.state === 'two'
           ? 'Nur zwei Computer haben eine Stimme, und beide müssen laufen'

@@ -53,7 +53,8 @@ export const healthText = {
     question: 'Is there a spare?',
     computers: (howMany: number) => computers(howMany),
     nodes: (howMany: number) => nodes(howMany),
-    nothing: 'No spare',
+    nothing: 'Not set up',
+    down: (howMany: number) => `${nodes(howMany)} down`,
     unknown: 'Unknown',
     asked: (asked: number, all: number) =>
       `This till only has addresses for ${count(asked)} of ${nodes(all)}. Add the others under Cluster connection.`,
@@ -204,8 +205,8 @@ export const healthText = {
     fsyncMs: 'Disk sync',
     version: 'Version',
   },
-  explained: (advisedMs: number) =>
-    `Lag is the number of changes that a node has yet to apply. Disk sync (p99) should stay under ${duration(advisedMs)}.`,
+  explained: (limitMs: number) =>
+    `Lag is the number of changes that a node has yet to apply. A disk sync (p99) above ${duration(limitMs)} triggers a warning.`,
   roles: { leader: 'leader', follower: 'follower', learner: 'learner' } satisfies Record<
     NonNullable<ClusterNode['role']>,
     string

@@ -83,8 +83,10 @@ const checks: Record<ReadinessCheck, CheckText> = {
     unanswered: 'Sales have stopped because the venue’s data cannot be reached',
   },
   nodes: {
-    ready: ({ figure = 0 }) =>
-      isOne(figure) ? 'The venue’s data is accessible' : `${count(figure)} copies of every sale are saved`,
+    ready: ({ figure = 0, state }) =>
+      isOne(figure)
+        ? 'The venue’s data is accessible'
+        : `${count(figure)} copies of every sale are saved${state === 'together' ? ', all on one computer' : ''}`,
     wrong: finding =>
       finding.state === 'two'
         ? 'Sales depend on two computers, and both must stay on'

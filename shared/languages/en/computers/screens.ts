@@ -33,7 +33,7 @@ export const computersText = {
     `Update ${listOf(names)}. Until then, ${isOne(names.length) ? 'it' : 'they'} can only sell while the first computer is on.`,
   mayFail: {
     aCopy: 'Standby',
-    one: (main: string) => `${main} has the only copy of the data. Sales stop if it fails.`,
+    one: (main: string) => `All the data is on ${main}. Sales stop if it fails.`,
     copy: (main: string) => `If ${main} fails, sales stop until you fail over to the standby.`,
     three: (on: number, all: number) => `${on} of ${all} voting nodes running. A quorum needs two.`,
   },

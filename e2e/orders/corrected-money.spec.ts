@@ -76,11 +76,11 @@ test('an exchange shows its card refund reminder only until the refund is confir
   await press('F2')
   await expect(tender).toContainText('Refund')
   await press('Enter')
-  await expect(page.getByText('€8.00 is refunded to the card')).toBeVisible()
+  await expect(page.getByText('€8.00 is still to be refunded to the card')).toBeVisible()
   await expect(page.getByText('Refund €8.00 at the card terminal', { exact: true })).toBeVisible()
   await press('Shift+F10')
   await expect(page.getByText('€8.00 was refunded')).toBeVisible()
-  await expect(page.getByText('is refunded to the card')).toBeHidden()
+  await expect(page.getByText('is still to be refunded')).toBeHidden()
 })
 
 test('the card refund reminder reappears after a power cut, with a warning', async ({ till, startTill }) => {

@@ -56,9 +56,11 @@ test(
       await expect(south.seatCard('4')).toContainText(/Reserved.*Ms Adeyemi.*€18\.00 to pay · held until/)
       const { keyboard } = counter.page
       await keyboard.type('T 4', { delay: 60 })
-      await expect(counter.page.getByRole('dialog', { name: 'Search' })).toContainText('Unavailable:')
+      await expect(counter.page.getByRole('dialog', { name: 'Search' })).toContainText('See who has row T, 4')
       await keyboard.press('Enter')
       await expect(counter.seatCard('4')).toContainText('Ms Adeyemi')
+      // Another key in between, so that the second Enter is not taken for a double press.
+      await keyboard.press('Shift')
       await keyboard.press('Enter')
       await expect(counter.page.getByRole('heading', { level: 1, name: /T02-/ })).toBeVisible()
       await keyboard.press('Alt+l')

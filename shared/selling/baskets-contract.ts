@@ -34,6 +34,8 @@ const standingBasket = z.looseObject({
   extensions: z.number(),
   /** Excludes season ticket dates. */
   places: z.array(placesOf),
+  /** Every place in the basket, so that the seating plan can say who a seat is parked for. */
+  held: z.array(z.looseObject({ eventId: z.string(), areaId: z.string(), slot: z.number() })).optional(),
   seasons: z.array(z.looseObject({ name: z.string(), count: z.number() })).optional(),
   goods: z.array(goodsLine.pick({ kind: true })).optional(),
   /** Vouchers are not deducted from the total. */

@@ -63,6 +63,7 @@ it('parks a basket at one till and recalls it at the other, through to the sale'
     value.baskets.find(({ basketId }) => basketId === aside),
   )
   expect(waiting).toMatchObject({ customerName: 'Ms Okafor', places: [{ count: 2 }] })
+  expect(waiting.held).toHaveLength(2)
   const { terminalId, basketId } = waiting
   await page(jonas).baskets.recall({
     terminalId,

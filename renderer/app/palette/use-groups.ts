@@ -39,10 +39,10 @@ export function useGroups(
   const isCounter = location.startsWith('/counter')
   const onlyFinds = useOverlay(state => state.onlyFinds)
   const seats = (isCounter ? seatsNamed(text) : []).map(
-    ({ name, area, taken, hasBlocked, hold, holdForHouse }): PaletteEntry => ({
+    ({ name, area, taken, hasCard, hasBlocked, hold, holdForHouse }): PaletteEntry => ({
       id: `seats-${area}`.replaceAll(/\W+/g, '-'),
       title: taken
-        ? paletteText.notFree(taken)
+        ? (hasCard ? laterText.seatCardText.whoHas : paletteText.notFree)(taken)
         : hasBlocked
           ? paletteText.houseSeats(name)
           : paletteText.hold(name),

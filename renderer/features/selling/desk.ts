@@ -5,6 +5,7 @@ import { notify, undoing, useExchange, useNotice, useTill } from '../../sale/pag
 import type { CurrentSale } from '../../sale/payment/sale'
 import type { PlaceId } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
+import { clearFilter, useMapFilter } from '../../seat-map/occupancy/filter'
 import { allOf } from '../../stores/follow-feed'
 import { counterText } from '../../ui/text'
 
@@ -85,11 +86,10 @@ export function followTill(onNextCustomer: () => void): () => void {
     useTill.subscribe((now, before) => {
       // Clear the typed digits when their sale ends.
       if (isTillInUse(before) && !isTillInUse(now)) clearDigits()
-      // Also clear any notice explaining why a key had no effect during that sale.
-      const isWhyNot = Object.values<string>(counterText.keyNeeds).includes(
-        useNotice.getState().notice?.what ?? '',
-      )
-      if (isWhyNot && isTillInUse(before) && !isTillInUse(now)) notify(undefined)
+      // Also clear any notice about that sale's seats, or about why a key had no effect during it.
+      const { what = '', isOfSeats } = useNotice.getState().notice ?? {}
+      const isOfSale = isOfSeats || Object.values<string>(counterText.keyNeeds).includes(what)
+      if (isOfSale && isTillInUse(before) && !isTillInUse(now)) notify(undefined)
       // Digits typed after a declined card are the cash paid instead. Clear them when the card is retried or the sale
       // completes.
       if (isDeclined(before.sale) && !isDeclined(now.sale)) clearDigits()
@@ -106,6 +106,11 @@ export function followTill(onNextCustomer: () => void): () => void {
     useDesk.subscribe((now, before) => {
       if (now.gathering !== before.gathering && now.gathering) undoing.goOn()
       if (now.typed.length > before.typed.length) undoing.goOn()
+    }),
+    // The map must never highlight one zone while the price keys sell another.
+    useDesk.subscribe((now, before) => {
+      if (now.ticketType !== before.ticketType && useMapFilter.getState().filter?.by === 'zones')
+        clearFilter()
     }),
   ]
   return allOf([...stops, clearDigits])

@@ -61,6 +61,8 @@ export interface Notice {
   stopsEnter?: boolean
   /** The notice reports that selling is stopped, so it is cleared when selling resumes. */
   isOfStop?: boolean
+  /** The notice describes the basket's seats, so it is cleared when the sale ends. */
+  isOfSeats?: boolean
   /** Nothing else can be offered, except house seats. */
   isSoldOut?: boolean
 }
@@ -220,7 +222,7 @@ export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhe
 export function partedNotice(count: number, patches: number, together: readonly Elsewhere[]): Notice {
   const { what, next, nowhere } = tillText.parted(count, patches)
   const others = elsewhereOffers(together.filter(({ is }) => is === 'all'))
-  return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others }
+  return { tone: 'warn', what, next: others.length > 0 ? next : nowhere, others, isOfSeats: true }
 }
 
 /** The zone has no other seats for the party. */

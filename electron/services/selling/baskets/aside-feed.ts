@@ -58,6 +58,7 @@ function standing(state: ReplicaState, basket: StoredBasket): BasketSummary {
     ...(!aside && { isOfDeadTill: true }),
     extensions: basket.extensions ?? 0,
     places: [...places.values()],
+    held: lines.map(({ eventId, areaId, slot }) => ({ eventId, areaId, slot })),
     ...seasonsIn(lines),
     ...(goods && { goods: goods.map(({ kind }) => ({ kind })) }),
     vouchers: basket.entered?.vouchers,

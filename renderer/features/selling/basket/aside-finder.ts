@@ -8,6 +8,12 @@ import { basketText, formatMoney } from '../../../ui/text'
 import { carryOut } from '../keys/commands'
 import { useFoundBasket } from './found-basket'
 
+/** Opens the list of parked baskets with this basket selected. */
+export function showParked(basketId: string): void {
+  useFoundBasket.setState({ basketId })
+  if (useBasketTool.getState().tool !== 'recall') carryOut({ does: 'recall', key: '', at: 0 })
+}
+
 /** Finds parked baskets by name. Enter shows the basket in the list, and a second Enter recalls it. */
 export const basketsAside: Finder['find'] = async text =>
   useAside
@@ -24,8 +30,5 @@ export const basketsAside: Finder['find'] = async text =>
       aside:
         `${formatMoney(totalMinor, currency)} ${vouchers.length > 0 ? basketText.lessVoucher : ''}`.trim(),
       path: '/counter',
-      onOpened() {
-        useFoundBasket.setState({ basketId })
-        if (useBasketTool.getState().tool !== 'recall') carryOut({ does: 'recall', key: '', at: 0 })
-      },
+      onOpened: () => showParked(basketId),
     }))

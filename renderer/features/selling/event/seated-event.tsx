@@ -5,6 +5,7 @@ import { createBoard } from '../../../seat-map/occupancy/board'
 import { isSomeoneElses, look } from '../../../seat-map/occupancy/looks'
 import { zoneColour } from '../../../seat-map/palette'
 import { areaOf } from '../../../seat-plan/plan'
+import { parkedWith } from '../../../stores/aside'
 import { type InventoryFacts, useSeatPlan } from '../../../stores/inventory'
 import { useTerminal } from '../../../stores/terminal'
 import { loadedBeside } from '../../../ui/loaded-later'
@@ -64,7 +65,7 @@ export function SeatedEvent({ inventory }: { inventory: InventoryFacts }) {
   const toggle = (index: number) => toggleSeat(placeOf(index), plan.zones[plan.zone[index] ?? 0] ?? '')
   const choose = (index: number) => {
     const seatLook = board.looks[index]
-    if (!isSomeoneElses(seatLook)) return toggle(index)
+    if (!isSomeoneElses(seatLook) && !parkedWith(placeOf(index))) return toggle(index)
     // A double press of Enter must not leave the counter for the order.
     answersQuestion()
     currentSeats()?.showCard(index)

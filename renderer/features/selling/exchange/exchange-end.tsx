@@ -55,7 +55,9 @@ export function ExchangedStrip({ done, hasNext }: { done: Exchanged; hasNext: bo
               <li key={at} className="text-label">
                 {done.isPaidBack && method === 'card'
                   ? exchangeText.wentBack(money(amountMinor))
-                  : exchangeText.goesBackOn(money(amountMinor), method)}
+                  : done.dueIn && method !== 'gift'
+                    ? exchangeText.stillDue(money(amountMinor), method)
+                    : exchangeText.goesBackOn(money(amountMinor), method)}
               </li>
             ))}
         </ul>

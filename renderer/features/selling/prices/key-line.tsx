@@ -76,7 +76,7 @@ function WhatEnterDoes({ inventory }: { inventory: InventoryFacts }): ReactNode 
   if (sale.step === 'exchanging' || (bill.exchange && isAsking)) return null
   if (sale.step === 'device' || sale.step === 'settling') return counterText.cardFirst
   if (sale.step === 'not-sold') return <KeyDoes name={keys.enter} what={counterText.moneyIsBack} />
-  if (isWalking)
+  if (isWalking && !isForm)
     return (
       <>
         <KeyDoes name={keys.enter} what={counterText.takesSeat} />
@@ -170,7 +170,9 @@ function FirstStep({ inventory }: { inventory: InventoryFacts }): ReactNode {
           {counterText.commands.waiting}
         </Button>
         <HouseSeatsLeft>
-          <span className="truncate">{counterText.soldOutHint}</span>
+          <span className="truncate">
+            {event.access ? counterText.onlyAccess(keyOf('accessible')) : counterText.soldOutHint}
+          </span>
         </HouseSeatsLeft>
       </>
     )

@@ -6,6 +6,7 @@ import type { PlaceId } from '../../../sale/rules/places'
 import { standingOf } from '../../../seat-map/occupancy/board'
 import { isInOrder, isSomeoneElses, look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
+import { parkedWith, useAside } from '../../../stores/aside'
 import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
@@ -20,6 +21,7 @@ import { appText, counterText, formatMoney, named } from '../../../ui/text'
 import { customersText, laterText, ordersText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
 import { useOwnKeys } from '../../../ui/use-own-keys'
+import { showParked } from '../basket/aside-finder'
 import type { ShownSeats } from './current-map'
 
 const text = laterText.seatCardText
@@ -40,10 +42,19 @@ export function SeatCard({ board, describe, index, place, onTake, onClose }: Sea
   const standing = useBoard(board, () => standingOf(board, index))
   const seatLook = board.looks[index]
   const { title, state, isLocked } = describe(index)
+  const parked = useAside(() => parkedWith(place))
+  const isTaken = isSomeoneElses(seatLook) || parked !== undefined
+  const carryOn = () => {
+    onClose()
+    if (parked) showParked(parked.basketId)
+  }
   // Enter answers the notice about a hold. Otherwise it must not complete a sale that lacks this seat.
-  const root = useOwnKeys({ Escape: onClose, Enter: seatLook === look.other ? onClose : undefined }, true)
+  const root = useOwnKeys(
+    { Escape: onClose, Enter: parked || seatLook === look.other ? carryOn : undefined },
+    true,
+  )
   useEffect(() => {
-    if (!isSomeoneElses(seatLook)) onClose()
+    if (!isTaken) onClose()
     const closeIfElsewhere = (event: Event) => {
       const isOwnKey = event instanceof KeyboardEvent && (isModifier(event) || event.key === 'Tab')
       if (!isOwnKey && !root.current?.contains(event.target as Node)) onClose()
@@ -52,13 +63,23 @@ export function SeatCard({ board, describe, index, place, onTake, onClose }: Sea
     for (const type of ['keydown', 'pointerdown'])
       window.addEventListener(type, closeIfElsewhere, { capture: true, signal: listening.signal })
     return () => listening.abort()
-  }, [seatLook, root, onClose])
+  }, [isTaken, root, onClose])
   return (
     <section ref={root} aria-label={title} className={classes(floatingLook, 'grid w-68 gap-2 p-3 text-meta')}>
       <header className="pr-6">
         <h2 className="font-semibold">{title}</h2>
-        <p className="wrap-anywhere text-ink-soft">{state}</p>
+        <p className="wrap-anywhere text-ink-soft">{parked ? text.parkedAt(parked.terminalId) : state}</p>
       </header>
+      {parked && (
+        <>
+          <p className="wrap-anywhere text-panel">
+            <bdi>{parked.customerName}</bdi>
+          </p>
+          <Button size="small" kind="primary" keys={counterText.keys.enter} onClick={carryOn}>
+            {text.showParked}
+          </Button>
+        </>
+      )}
       {isInOrder(seatLook) && (
         <OrderOfSeat key={standing} place={place}>
           {seatLook === look.overdue && (

@@ -2,7 +2,9 @@ import { ruleOf } from '#shared/house-seats/rules'
 import { blockOf } from '../../../seat-map/occupancy/board'
 import { isSomeoneElses, look } from '../../../seat-map/occupancy/looks'
 import { areaOf } from '../../../seat-plan/plan'
+import { parkedWith } from '../../../stores/aside'
 import { useInventory } from '../../../stores/inventory'
+import { answersQuestion } from '../../../ui/one-press'
 import { named } from '../../../ui/text'
 import { canChange } from '../acts'
 import { carryOut, situationNow } from '../keys/commands'
@@ -20,9 +22,10 @@ export interface NamedSeats {
   /** Describes those of the named seats that are unavailable, not counting house seats. */
   taken: string | undefined
   hasBlocked: boolean
+  /** The text names a single seat that someone else has, so `hold` opens its card instead. */
+  hasCard: boolean
   /**
-   * Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats,
-   * and says who has a single seat that is taken.
+   * Holds all of the seats, or holds none and explains why. Asks for confirmation before taking house seats.
    */
   hold(): void
   /** Holds the seats and opens the form that makes them house seats. Defined only for managers, and only for available seats. */
@@ -38,6 +41,9 @@ export function seatsNamed(text: string): NamedSeats[] {
   const ruleAt = (index: number) =>
     ruleOf(map.board.holdRules, blockOf(map.board, index) ?? { kind: 'other' })
   const unsold = (blocked: number[]) => blocked.filter(index => ruleAt(index)?.soldBy === 'nobody').length
+  const isTaken = (index: number) =>
+    isSomeoneElses(looks[index]) ||
+    parkedWith({ eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })
   return typedSeats(plan, text)
     .map(seats => ({
       seats,
@@ -53,6 +59,7 @@ export function seatsNamed(text: string): NamedSeats[] {
     )
     .map(({ seats, free, blocked, notFree }) => {
       const take = () => takeSeats(eventId, plan, { free: notFree.length > 0 ? [] : free, notFree })
+      const cardAt = seats.length === 1 ? notFree.find(isTaken) : undefined
       function holdForHouse() {
         take()
         inTurn(() => carryOut({ does: 'houseSeats', key: '', at: 0 }))
@@ -66,13 +73,15 @@ export function seatsNamed(text: string): NamedSeats[] {
         ].join(' · '),
         taken: notFree.length > 0 ? seatsInWords(plan, notFree) : undefined,
         hasBlocked: blocked.length > 0,
+        hasCard: cardAt !== undefined,
         hold() {
-          if (notFree.length > 0 || blocked.length === 0) take()
+          if (cardAt !== undefined) {
+            // A double press of Enter must neither open the order nor sell a basket that lacks this seat.
+            answersQuestion()
+            map.reveal(cardAt)
+            map.showCard(cardAt)
+          } else if (notFree.length > 0 || blocked.length === 0) take()
           else if (canChange()) askAboutBlocked(eventId, map, blocked, take)
-          const [only] = seats.length === 1 ? notFree : []
-          if (only === undefined || !isSomeoneElses(looks[only])) return
-          map.reveal(only)
-          map.showCard(only)
         },
         holdForHouse: free.length === seats.length && situationNow().isManager ? holdForHouse : undefined,
       }

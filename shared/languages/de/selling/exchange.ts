@@ -79,6 +79,7 @@ export const exchangeText: Catalogue['exchangeText'] = {
     overtaken: 'Der Auftrag wurde anderswo geändert. Sehen Sie ihn sich an.',
   },
   wentBack: sum => `${sum} wurden erstattet`,
+  stillDue: (sum, method) => `${sum} sind noch ${inMethod[method]} zu erstatten`,
   goesBackOn: (sum, method) => `${sum} gehen ${inMethod[method]} zurück`,
   takenBy: 'Das Geld nahm',
   asPaid: 'wie bezahlt',

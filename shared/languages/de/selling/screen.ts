@@ -191,6 +191,7 @@ export const counterText: Catalogue['counterText'] = {
   },
   houseSeatsLeft: n => `Noch ${count(n)} ${isOne(n) ? 'Hausplatz' : 'Hausplätze'} zu verkaufen`,
   otherThanGone: name => `wählt andere Tickets: in ${name} ist nichts mehr frei`,
+  onlyAccess: keys => `Nur noch barrierefreie Plätze. ${keys} wählt einen Rollstuhlplatz.`,
   soldOutHint: 'Ausverkauft. Bieten Sie einen anderen Termin oder eine andere Veranstaltung an.',
   cardFirst: 'Schließen Sie zuerst rechts die Kartenzahlung ab.',
   retypes: 'ändert den Preis',

@@ -1,6 +1,9 @@
 import type { Catalogue } from '../..'
 
 export const seatCardText: Catalogue['seatCardText'] = {
+  whoHas: seat => `Zeigen, wer ${seat} hat`,
+  parkedAt: terminalId => `An ${terminalId} geparkt`,
+  showParked: 'Geparkten Warenkorb zeigen',
   walkUp: 'Verkauf ohne Namen',
   toPay: amount => `${amount} offen`,
   invoiced: 'auf Rechnung',

@@ -97,6 +97,7 @@ export const exchangeText = {
     overtaken: 'The order was changed elsewhere. Open it to see the latest details.',
   },
   wentBack: (sum: string) => `${sum} was refunded`,
+  stillDue: (sum: string, method: PaymentMethod) => `${sum} is still to be refunded ${way[method]}`,
   goesBackOn: (sum: string, method: PaymentMethod) => `${sum} is refunded ${way[method]}`,
   takenBy: 'Payment taken by',
   asPaid: 'original method',

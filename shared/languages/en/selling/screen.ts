@@ -205,6 +205,7 @@ export const counterText = {
   },
   houseSeatsLeft: (n: number) => `${count(n)} house ${isOne(n) ? 'seat' : 'seats'} left to sell`,
   otherThanGone: (name: string) => `changes ticket type (${name} is sold out)`,
+  onlyAccess: (keys: string) => `Only access seats are left. ${keys} adds a wheelchair space.`,
   soldOutHint: 'Sold out. Offer another date or another event.',
   cardFirst: 'Finish the card payment on the right first.',
   retypes: 'changes its price',

@@ -1,5 +1,8 @@
 /** Text for the card that says who has a seat. */
 export const seatCardText = {
+  whoHas: (seat: string) => `See who has ${seat}`,
+  parkedAt: (terminalId: string) => `Parked at ${terminalId}`,
+  showParked: 'Show parked basket',
   walkUp: 'Walk-up sale',
   toPay: (amount: string) => `${amount} to pay`,
   invoiced: 'invoiced',

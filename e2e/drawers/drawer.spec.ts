@@ -102,9 +102,12 @@ test(
 
     await test.step('a manager approves it, and the remaining cash becomes the next float', async () => {
       await office.getByRole('link', { name: 'Cash drawer', exact: true }).click()
-      await office.getByRole('link', { name: /Z 25/ }).click()
+      const closed = office.getByRole('link', { name: /Z 25/ })
+      await expect(closed).toContainText('To approve')
+      await closed.click()
       await office.getByRole('button', { name: 'Approve' }).click()
       await expect(office.getByText('Approved by')).toBeVisible()
+      await expect(closed).not.toContainText('To approve')
       await page.getByRole('link', { name: 'Counter' }).click()
       await press('Alt+h')
       await expect(page.getByText('the amount left from the last shift')).toBeVisible()

@@ -4,6 +4,7 @@ import { instantAt } from '#shared/base/local-time'
 import type { OrderFilter } from '#shared/orders/order-filter'
 import { put } from '../../cluster/etcd/txn'
 import { venueOf } from '../../data/replica'
+import { hallTicket, openHall } from '../../tools/testing/hall'
 import { cash, held, type TestTerminal } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
@@ -52,6 +53,24 @@ it('filters by status, payment method and performance, and follows changes at ot
   expect(await numbers({ status: 'invoiced' })).toEqual([])
   expect(await numbers({ status: 'sold', method: 'invoice' })).toEqual([invoiced.number])
   expect(await numbers({ method: 'cash' })).toEqual([invoiced.number, sold.number])
+})
+
+it('lists first the performance that matched the seat or the filter', async () => {
+  const { areaId, ticketType, priceMinor } = hallTicket
+  await openHall(venue.keys, { eventId: 'friday', rows: 2, blocks: [6] })
+  await south.caughtUp()
+  const sale = await held(south, 0)
+  const seat = { eventId: 'friday', areaId, slot: 3, ticketType, priceType: 'adult' }
+  await south.selling.hold(south.seller, { ...sale, wanted: [{ pick: 'slot', ...seat }] })
+  await south.selling.commit(south.seller, { ...sale, payments: cash(hall.adultMinor + priceMinor) })
+  await north.caughtUp()
+  const events = async (filter: OrderFilter, text?: string) =>
+    (await find(filter, text)).rows.flatMap(row => row.events.map(event => event.eventId))
+
+  expect(await events({}, 'A 1')).toEqual([eventId, 'friday'])
+  expect(await events({}, 'row 1 seat 4')).toEqual(['friday', eventId])
+  expect(await events({ eventId: 'friday' })).toEqual(['friday', eventId])
+  expect(await events({ eventId: 'friday' }, 'T02-000001')).toEqual(['friday', eventId])
 })
 
 it('finds old orders by the venue’s calendar day, counts them and lists them page by page', async () => {

@@ -46,6 +46,8 @@ const keptAtMost = 200
 interface Candidate {
   orderKey: string
   matched: OrderRow['matched']
+  /** The performance that matched the seat or the filter. The order's row lists it first. */
+  eventId?: string | undefined
 }
 
 interface OrderCandidates {
@@ -110,7 +112,10 @@ export function createOrderSearch(options: FindOptions) {
   ): Promise<OrderCandidates & Pick<SeatsFound, 'notSold'>> => {
     const passing = filter && (await ordersPassing(index, replica.state, filter))
     const keys = passing && new Set(passing.map(({ orderId }) => keyspace.order.key(orderId)))
-    const filtered = (all: Candidate[]) => all.filter(({ orderKey }) => keys?.has(orderKey) ?? true)
+    const filtered = (all: Candidate[]) =>
+      all
+        .filter(({ orderKey }) => keys?.has(orderKey) ?? true)
+        .map(one => ({ eventId: filter?.eventId, ...one }))
     const scanned = scannedTicket(text)
     if (scanned)
       return {
@@ -169,8 +174,9 @@ export function createOrderSearch(options: FindOptions) {
       case 'event':
         return { ...(await pageOf(options, await byEvent(options, of.eventId), after)), notSold: [] }
       case 'filter': {
+        const { eventId } = of.filter
         const candidates = (await ordersPassing(index, replica.state, of.filter)).map(
-          ({ orderId }): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'recent' }),
+          ({ orderId }): Candidate => ({ orderKey: keyspace.order.key(orderId), matched: 'recent', eventId }),
         )
         return { ...(await pageOf(options, candidates, after)), notSold: [], total: candidates.length }
       }
@@ -241,16 +247,15 @@ async function rowsOf(
   candidates: readonly Candidate[],
 ): Promise<OrderRow[]> {
   const kvs = await Promise.all(candidates.map(({ orderKey }) => connection.get(orderKey)))
-  const read = kvs.flatMap((kv, n): { order: Order; matched: OrderRow['matched'] }[] => {
+  const read = candidates.flatMap((candidate, n): (Candidate & { order: Order })[] => {
+    const kv = kvs[n]
     const decoded = kv && keyspace.order.decode(kv.value)
     if (!decoded?.ok || decoded.value.status === 'abandoned') return []
-    return [
-      { order: withEventsNow(replica.state, decoded.value), matched: candidates[n]?.matched ?? 'recent' },
-    ]
+    return [{ ...candidate, order: withEventsNow(replica.state, decoded.value) }]
   })
   const names = await buyers.named(read.flatMap(({ order }) => order.buyer ?? []))
-  return read.map(({ order, matched }) =>
-    orderRow(order, matched, order.buyer === undefined ? undefined : names.get(order.buyer)),
+  return read.map(({ order, matched, eventId }) =>
+    orderRow(order, matched, order.buyer === undefined ? undefined : names.get(order.buyer), eventId),
   )
 }
 
@@ -280,20 +285,21 @@ async function byOldCode({ connection }: FindOptions, text: string): Promise<Can
 
 async function byPlaces({ connection }: FindOptions, places: readonly Place[]): Promise<Candidate[]> {
   const claims = await Promise.all(places.map(place => connection.get(claimKey(place))))
-  return ownersOf(claims)
+  return places.flatMap(({ eventId }, n) => ownersOf([claims[n]], eventId))
 }
 
 async function byEvent({ connection }: FindOptions, eventId: string): Promise<Candidate[]> {
   const owners: Candidate[] = []
-  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId))) owners.push(...ownersOf(kvs))
+  for await (const { kvs } of connection.pages(keyspace.claim.prefix(eventId)))
+    owners.push(...ownersOf(kvs, eventId))
   return owners
 }
 
-function ownersOf(claims: readonly (KeyValue | undefined)[]): Candidate[] {
+function ownersOf(claims: readonly (KeyValue | undefined)[], eventId: string): Candidate[] {
   return claims.flatMap(kv => {
     const claim = kv && keyspace.claim.decode(kv.value)
     return claim?.ok && (claim.value.state === 'sale' || claim.value.state === 'reservation')
-      ? [{ orderKey: keyspace.order.key(claim.value.orderId), matched: 'seat' }]
+      ? [{ orderKey: keyspace.order.key(claim.value.orderId), matched: 'seat', eventId }]
       : []
   })
 }

@@ -7,8 +7,13 @@ import { inListOrder, seasonsIn } from '#shared/seasons/card'
 /** The maximum number of places listed per event. */
 const namedPlaces = 8
 
-/** Converts an order to a list row. */
-export function orderRow(order: Order, matched: OrderRow['matched'], buyer: BuyerName | undefined): OrderRow {
+/** Converts an order to a list row. The event `firstEventId` is listed before the order's other events. */
+export function orderRow(
+  order: Order,
+  matched: OrderRow['matched'],
+  buyer: BuyerName | undefined,
+  firstEventId?: string,
+): OrderRow {
   const { orderId, number, status, terminalId, sellerName, totalMinor, currency } = order
   return {
     orderId,
@@ -26,7 +31,9 @@ export function orderRow(order: Order, matched: OrderRow['matched'], buyer: Buye
     customerPhone: order.customerPhone,
     ...(order.erasedAt && { isErased: true }),
     keptTickets: keptLines(order).length,
-    events: eventsOf(order),
+    events: eventsOf(order).sort(
+      (a, b) => Number(b.eventId === firstEventId) - Number(a.eventId === firstEventId),
+    ),
     ...(order.goods && {
       goods: order.goods.filter(({ kind }) => kind !== 'donation').length,
       giftCards: order.goods.filter(({ kind }) => kind === 'gift').length,

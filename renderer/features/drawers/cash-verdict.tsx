@@ -10,7 +10,7 @@ import { drawerPaperText, drawerText } from '../../ui/text/later'
 const text = drawerText.verdict
 
 /** Uses the past tense for a closed shift, because its difference may have been corrected since. */
-const differenceText = (minor: number, currency: string, isClosed = false) =>
+export const differenceText = (minor: number, currency: string, isClosed = false) =>
   (isClosed ? text.closed : text)[minor < 0 ? 'short' : 'over'](formatMoney(Math.abs(minor), currency))
 
 /** Lists each card terminal whose total differs from its till's card takings. */
@@ -40,14 +40,22 @@ export function CashVerdict(props: {
   section: ShiftReportSection
   causes?: readonly DiscrepancyCause[]
   isClosed?: boolean
+  /** The cashier's explanation, entered at closing. */
+  note?: string | undefined
 }) {
   const { shift, section, causes, isClosed } = props
+  const note = props.note && <p className="wrap-anywhere">{`${drawerPaperText.note}: ${props.note}`}</p>
   const { currency } = section
   const minor = differenceMinor(shift, section)
   if (minor === 0)
-    return <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)} />
+    return (
+      <Callout tone="ok" title={text.right(currency === shift.currency ? '' : currency)}>
+        {note}
+      </Callout>
+    )
   return (
     <Callout tone="warn" title={differenceText(minor, currency, isClosed)}>
+      {note}
       {causes?.length === 0 && !shift.restoredWithout && text.noCause}
       {causes?.map((cause, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: one order can be a cause twice, and none ever moves

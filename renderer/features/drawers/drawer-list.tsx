@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
+import { type Closing, differenceMinor } from '#shared/drawers/report'
 import { safe } from '#shared/drawers/shift'
 import { mayCall } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
@@ -10,6 +11,7 @@ import { classes } from '../../ui/classes'
 import { closedShiftPath, drawerPath } from '../../ui/paths'
 import { drawerText as text } from '../../ui/text/later'
 import { useOwnKeys } from '../../ui/use-own-keys'
+import { differenceText } from './cash-verdict'
 import { DrawerStatusTag } from './drawer-status-tag'
 import { drawerAt, newNumber } from './rules/trays'
 import { useAnswer } from './use-answer'
@@ -18,7 +20,8 @@ import { dayInWords, drawerName, personName } from './words'
 const weekMs = 7 * 86_400_000
 
 /** Lists the trays, an entry for a new tray, and the safe. The arrow keys move between them. */
-export function DrawerList({ venue, user }: { venue: DrawersState; user: SessionUser }) {
+export function DrawerList(props: { venue: DrawersState; user: SessionUser; approvals: number }) {
+  const { venue, user, approvals } = props
   const [path, navigate] = useLocation()
   const fresh = newNumber(venue)
   const numbers = [
@@ -49,16 +52,16 @@ export function DrawerList({ venue, user }: { venue: DrawersState; user: Session
           </Entry>
         )
       })}
-      {mayCall('manager', user.role) && <ClosedShifts venue={venue} path={path} />}
+      {mayCall('manager', user.role) && <ClosedShifts venue={venue} version={`${path} ${approvals}`} />}
     </nav>
   )
 }
 
-/** The past week's Z reports, newest first. */
-function ClosedShifts({ venue, path }: { venue: DrawersState; path: string }) {
+/** The past week's Z reports, newest first. They are read again when `version` changes. */
+function ClosedShifts({ venue, version }: { venue: DrawersState; version: string }) {
   const { today: until, drawers } = venue
   const from = new Date(Date.parse(until) - weekMs).toISOString().slice(0, 10)
-  const about = [until, path, ...drawers.map(({ shift }) => shift?.number)].join()
+  const about = [until, version, ...drawers.map(({ shift }) => shift?.number)].join()
   const closings = useAnswer(() => terminal.drawers.days({ from, until }), about).answer?.closings ?? []
   if (closings.length === 0) return null
   return (
@@ -66,12 +69,13 @@ function ClosedShifts({ venue, path }: { venue: DrawersState; path: string }) {
       <h2 className="mt-3 px-2 py-1 text-ink-faint text-meta">{text.closedShifts}</h2>
       {closings
         .toSorted((one, other) => other.z - one.z)
-        .map(({ z, shift }) => (
+        .map(({ z, shift, report, approved }) => (
           <Entry
             key={z}
             path={closedShiftPath(shift)}
             name={drawerName(shift.drawer)}
-            more={dayInWords(shift.day)}
+            more={`${dayInWords(shift.day)} · ${personName(venue, shift.cashier)}`}
+            warning={approved ? undefined : [text.toApprove, ...differencesOf(shift, report)].join(' · ')}
           >
             <Tag>{text.z(z)}</Tag>
           </Entry>
@@ -80,8 +84,20 @@ function ClosedShifts({ venue, path }: { venue: DrawersState; path: string }) {
   )
 }
 
-function Entry(props: { path: string; name: string; more: string | undefined; children: ReactNode }) {
-  const { path, name, more, children } = props
+const differencesOf = (shift: Closing['shift'], { sections }: Closing['report']) =>
+  sections.flatMap(section => {
+    const minor = differenceMinor(shift, section)
+    return minor === 0 ? [] : differenceText(minor, section.currency)
+  })
+
+function Entry(props: {
+  path: string
+  name: string
+  more: string | undefined
+  warning?: string | undefined
+  children: ReactNode
+}) {
+  const { path, name, more, warning, children } = props
   const isHere = useLocation()[0] === path
   return (
     <Link
@@ -97,6 +113,7 @@ function Entry(props: { path: string; name: string; more: string | undefined; ch
         {children}
       </span>
       {more && <span className="truncate text-ink-soft text-meta">{more}</span>}
+      {warning && <span className="text-meta text-warn">{warning}</span>}
     </Link>
   )
 }

@@ -1,3 +1,4 @@
+import { useReducer } from 'react'
 import { Redirect, Route, Switch } from 'wouter'
 import type { DrawersState } from '#shared/drawers/contract'
 import { drawerNumber, type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
@@ -23,6 +24,7 @@ export function DrawerScreen() {
   const user = useUser()
   const terminalId = useTerminal(state => state.welcome?.terminalId ?? '')
   const wantsNew = useDrawerRequest(({ act }) => act === 'open')
+  const [approvals, onApproved] = useReducer(n => n + 1, 0)
   if (!venue || !user) return <KeysWait />
   const own = venue.drawers.find(({ number, shift }) => number > 0 && shift?.cashier === user.username)
   const left = wantsNew ? undefined : trayLeftAt(venue, terminalId)
@@ -30,12 +32,12 @@ export function DrawerScreen() {
   const home = <Redirect to={drawerPath(usual)} replace />
   return (
     <div className="grid h-full grid-cols-[var(--list-width)_minmax(0,1fr)] print:block">
-      <DrawerList venue={venue} user={user} />
+      <DrawerList venue={venue} user={user} approvals={approvals} />
       <Switch>
         <Route<ShiftParams> path="/drawer/closed/:day/:number/:drawer">
           {params => {
             const mark = markIn(params)
-            return mark ? <ClosingPage key={mark.number} venue={venue} mark={mark} /> : home
+            return mark ? <ClosingPage key={mark.number} {...{ venue, mark, onApproved }} /> : home
           }}
         </Route>
         <Route<ShiftParams> path="/drawer/count/:day/:number/:drawer">

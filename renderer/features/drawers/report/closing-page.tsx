@@ -27,13 +27,15 @@ import { PaperButtons } from './paper-buttons'
 import { PaperView } from './paper-view'
 
 /** A closed shift's Z report, which a manager approves or corrects here. */
-export function ClosingPage({ venue, mark: shift }: { venue: DrawersState; mark: ShiftMark }) {
+export function ClosingPage(props: { venue: DrawersState; mark: ShiftMark; onApproved(): void }) {
+  const { venue, mark: shift, onApproved } = props
   const read = useAnswer(() => terminal.drawers.closing({ shift }), useSelling().is)
   const closing = read.answer
   const [tries] = useState(createTryIds)
-  const { state, busy, run } = useAction(async () =>
-    read.setAnswer(await tries.send(terminal.drawers.approve, { shift })),
-  )
+  const { state, busy, run } = useAction(async () => {
+    read.setAnswer(await tries.send(terminal.drawers.approve, { shift }))
+    onApproved()
+  })
   const [correction, setCorrection] = useState<'typed' | 'booked'>()
   const [forms, setForms] = useState(0)
   const [corrections, setCorrections] = useState(0)
@@ -65,8 +67,14 @@ export function ClosingPage({ venue, mark: shift }: { venue: DrawersState; mark:
           ) : (
             <FromBackupNote shift={closing.shift} />
           )}
-          {closing.report.sections.map(section => (
-            <CashVerdict key={section.currency} shift={closing.shift} section={section} isClosed />
+          {closing.report.sections.map((section, at) => (
+            <CashVerdict
+              key={section.currency}
+              shift={closing.shift}
+              section={section}
+              note={at === 0 ? closing.note : undefined}
+              isClosed
+            />
           ))}
           <CardsVerdict shift={closing.shift} isClosed />
           {correction ? (

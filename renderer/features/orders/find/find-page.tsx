@@ -27,21 +27,22 @@ export function FindPage() {
     void refresh()
   }, [])
 
-  const isRecent = isLatest(state)
   return (
     <div className="flex h-full min-h-0 flex-col">
       <header className="flex h-15 shrink-0 items-center gap-4 border-line border-b bg-surface px-4">
         <h1 className="text-title">{ordersText.title}</h1>
         <SearchBar autoFocus onDown={() => list.current?.focusFirst()} />
-        <fieldset className="flex gap-1.5">
-          <legend className="sr-only">{ordersText.lastOrders}</legend>
-          <Chip pressed={isRecent && recent === 'this-terminal'} onClick={() => showRecent('this-terminal')}>
-            {ordersText.thisTill}
-          </Chip>
-          <Chip pressed={isRecent && recent === 'all'} onClick={() => showRecent('all')}>
-            {ordersText.allTills}
-          </Chip>
-        </fieldset>
+        {isLatest(state) && (
+          <fieldset className="flex gap-1.5">
+            <legend className="sr-only">{ordersText.lastOrders}</legend>
+            <Chip pressed={recent === 'this-terminal'} onClick={() => showRecent('this-terminal')}>
+              {ordersText.thisTill}
+            </Chip>
+            <Chip pressed={recent === 'all'} onClick={() => showRecent('all')}>
+              {ordersText.allTills}
+            </Chip>
+          </fieldset>
+        )}
         <p role="status" className="ml-auto flex items-center gap-2 text-ink-faint text-meta">
           {busy && <Spinner size={14} />}
           {shownFor !== undefined &&

@@ -86,7 +86,7 @@ export function filterBy(filter: OrderFilter): void {
 }
 
 export function showRecent(recent: Recent): void {
-  useFinding.setState({ recent, isChosen: true, text: '', filter: {} })
+  useFinding.setState({ recent, isChosen: true })
   void ask(0)
 }
 

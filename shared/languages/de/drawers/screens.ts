@@ -34,6 +34,7 @@ export const drawerText: Catalogue['drawerText'] = {
   print: 'Drucken',
   approve: 'Freigeben',
   approved: 'Freigegeben',
+  toApprove: 'Freizugeben',
   notApproved: 'Noch nicht freigegeben',
 
   line: {

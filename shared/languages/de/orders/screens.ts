@@ -14,6 +14,7 @@ export const ordersText: Catalogue['ordersText'] = {
   clearSearch: 'Suche leeren',
   thisTill: 'Diese Kasse',
   allTills: 'Alle Kassen',
+  showAll: 'Alle passenden Aufträge anzeigen',
   lastOrders: 'Letzte Aufträge',
   found: (n, more) => (more ? `${count(n)}+ Aufträge` : counted(n, 'Auftrag', 'Aufträge')),
   hasMore: n => `Sie sehen die ersten ${count(n)} Aufträge.`,

@@ -34,6 +34,7 @@ export const drawerText = {
   print: 'Print',
   approve: 'Approve',
   approved: 'Approved',
+  toApprove: 'To approve',
   notApproved: 'Not approved yet',
 
   line: {

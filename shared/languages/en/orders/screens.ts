@@ -18,6 +18,7 @@ export const ordersText = {
   clearSearch: 'Clear the search',
   thisTill: 'This till',
   allTills: 'All tills',
+  showAll: 'Show all matching orders',
   lastOrders: 'Latest orders',
   found: (n: number, more: boolean) =>
     n === 1 && !more ? '1 order' : `${count(n)}${more ? '+' : ''} orders`,

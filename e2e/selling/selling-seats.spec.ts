@@ -59,8 +59,8 @@ test(
       await expect(counter.page.getByRole('dialog', { name: 'Search' })).toContainText('See who has row T, 4')
       await keyboard.press('Enter')
       await expect(counter.seatCard('4')).toContainText('Ms Adeyemi')
-      // Another key in between, so that the second Enter is not taken for a double press.
-      await keyboard.press('Shift')
+      // A second Enter within half a second would count as a double press.
+      await counter.page.waitForTimeout(500)
       await keyboard.press('Enter')
       await expect(counter.page.getByRole('heading', { level: 1, name: /T02-/ })).toBeVisible()
       await keyboard.press('Alt+l')

@@ -39,7 +39,9 @@ test(
     await pick('Folder', /^openDirectory .*backups$/)
     await pick('Folder', /^openDirectory/, folder)
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeDisabled()
+    const save = page.getByRole('button', { name: 'Save', exact: true })
+    await expect(save).toBeDisabled()
+    await expect(save).not.toHaveAttribute('aria-busy')
     await page.getByRole('button', { name: 'Back up and verify now' }).click()
     await expect
       .poll(() => readdirSync(folder), { timeout: 90_000 })

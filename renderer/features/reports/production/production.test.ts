@@ -87,8 +87,8 @@ it('groups refunds made long after the last night into one final point', () => {
 
 it.each([
   [0.6, 'behind, with 55% sold against 60%'],
-  [0.59, 'about level, with 55% sold against 59%'],
-  [0.51, 'about level, with 55% sold against 51%'],
+  [0.59, 'about the same, with 55% sold against 59%'],
+  [0.51, 'about the same, with 55% sold against 51%'],
   [0.5, 'ahead, with 55% sold against 50%'],
 ])('judges a larger run by its share sold, from a gap of five points: %d', (earlier, verdict) => {
   const rows = (sold: number, full: number) => [

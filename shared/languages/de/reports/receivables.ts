@@ -3,7 +3,7 @@ import type { Catalogue } from '../..'
 export const receivablesText: Catalogue['receivablesText'] = {
   meanings: {
     advance:
-      'Einnahmen für Vorstellungen, die noch nicht begonnen haben, mit Anzahlungen und ihrem Anteil an Abos, abzüglich Erstattungen und ohne Gebühren.',
+      'Einnahmen für Vorstellungen, die noch nicht begonnen haben, mit Anzahlungen, Verkäufen von Vorverkaufsstellen und ihrem Anteil an Abos, abzüglich Erstattungen und ohne Gebühren.',
     amountOwed:
       'Die Summe des Auftrags abzüglich Anzahlungen. Bei einer Vorverkaufsstelle ihre Verkäufe abzüglich ihrer Erstattungen, auch wenn sie schon gezahlt hat.',
     dueDate:

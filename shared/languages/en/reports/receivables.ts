@@ -2,7 +2,7 @@
 export const receivablesText = {
   meanings: {
     advance:
-      'Money taken for performances that have not yet begun, including deposits and their share of season tickets, net of refunds and excluding booking fees.',
+      'Money taken for performances that have not yet begun, including deposits, agency sales and their share of season tickets, net of refunds and excluding booking fees.',
     amountOwed:
       'The order’s total, less any deposit. For an agency, its sales less its refunds, whether or not it has paid you.',
     dueDate:

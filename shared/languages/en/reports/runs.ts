@@ -20,7 +20,7 @@ export const runsText = {
     standing: {
       ahead: (now: string, then: string) => `ahead, with ${now} sold against ${then}`,
       behind: (now: string, then: string) => `behind, with ${now} sold against ${then}`,
-      even: (now: string, then: string) => `about level, with ${now} sold against ${then}`,
+      even: (now: string, then: string) => `about the same, with ${now} sold against ${then}`,
     },
     totals: (figure: string, now: string, then: string) => `${figure}: ${now} against ${then}.`,
     against: 'against',

@@ -305,6 +305,6 @@ test(
     await expect(office.getByText('more than the orders')).toBeHidden()
     await expect(office.getByText(/Card terminal at T\d+: €61.00, then €16.00/)).toBeVisible()
     const shifts = office.getByRole('table', { name: 'Shifts' })
-    await expect(shifts.getByRole('row', { name: /^(Without a shift|Total)/ })).toHaveCount(2)
+    await expect(shifts.getByRole('row', { name: /^(Outside a shift|Total)/ })).toHaveCount(2)
   },
 )

@@ -35,7 +35,7 @@ test(
     await expect(page.getByText(/% of the potential/)).toBeVisible()
     await expect(production).toHaveValue('Weigh')
     await page.keyboard.press('Enter')
-    await expect(page.getByText('there is nothing to compare')).toBeVisible()
+    await expect(page.getByText('No earlier production has this name or type')).toBeVisible()
     await choose('The Salt Road')
     await expect(page.getByRole('combobox', { name: 'Compared with', exact: true })).toHaveValue(
       /Weighmaster/,

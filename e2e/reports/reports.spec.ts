@@ -131,7 +131,7 @@ test(
     await period.selectOption('own')
     await page.getByLabel('Last day').fill('26 Dec 2099')
     await page.keyboard.press('Enter')
-    await expect(page.getByText(/^26 Dec 2099 is still to come. The page still shows/)).toBeVisible()
+    await expect(page.getByText(/^26 Dec 2099 is in the future. The page still shows/)).toBeVisible()
 
     await page.getByRole('img', { name: /^Net sales, running total/ }).click()
     const orders = page.getByRole('region', { name: 'Orders', exact: true })

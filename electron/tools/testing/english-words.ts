@@ -47,7 +47,7 @@ const german = new Set(['do', ...textsIn('shared/languages/de').flatMap(wordsOf)
 const calendar = Array.from({ length: 12 }, (_, month) =>
   new Date(2026, month, 1).toLocaleDateString('en', { dateStyle: 'full' }),
 )
-const sameInGerman = ['april', 'august', 'september', 'november', 'feb', 'st', 'demonstration']
+const sameInGerman = ['april', 'august', 'september', 'november', 'feb', 'nov', 'st', 'demonstration']
 const english = new Set(
   [...textsIn('shared/languages/en'), ...calendar]
     .flatMap(wordsOf)

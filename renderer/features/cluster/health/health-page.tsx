@@ -23,7 +23,7 @@ import { ToDoCard } from './to-do-card'
 
 const shownForMs = 30 * 60_000
 
-/** The progress and result of reclaiming space. A failure is shown under "To do now", next to the problem it was meant to fix. */
+/** The progress and result of reclaiming space. A failure is shown under "Action needed", next to the problem it was meant to fix. */
 function RoomMade({ task }: Pick<ClusterHealth, 'task'>) {
   const now = useNow(60_000)
   const isShown = task && (isMakingRoom(task) || (task.room && now - Date.parse(task.since) < shownForMs))

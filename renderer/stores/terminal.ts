@@ -19,6 +19,10 @@ export const useTimeZone = (): string => useTerminal(state => state.welcome?.tim
 /** The venue's time zone, for use outside React. */
 export const timeZoneNow = (): string => useTerminal.getState().welcome?.timeZone ?? ownTimeZone
 
+/** Whether the features of a format version are enabled. By default, asks about all of this release's features. */
+export const useIsEnabled = (format: NonNullable<Welcome['awaitedFormats']>[number] = 'entries'): boolean =>
+  useTerminal(({ welcome }) => !welcome?.awaitedFormats?.includes(format))
+
 const ownTimeZone = Intl.DateTimeFormat().resolvedOptions().timeZone
 
 export function followStatus(): () => void {

@@ -24,11 +24,8 @@ const welcome = z.looseObject({
   charges,
   goods: goodsOnSale.optional(),
   languages: venueLanguages.optional(),
-  /**
-   * Whether the venue is on this release's data format version or will upgrade automatically. If not, an admin must
-   * enable the new features.
-   */
-  isSwitchedOn: z.boolean().optional(),
+  /** The format versions that the venue has not reached and will not reach automatically. An admin must enable them. */
+  awaitedFormats: z.array(z.enum(['changes', 'entries'])).optional(),
   cardDevice: cardDeviceKind.optional(),
   /** There are no users yet, so the page offers to create the first admin or load the demo. */
   empty: z.boolean(),

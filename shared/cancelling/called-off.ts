@@ -1,9 +1,8 @@
 import { keptGoods, leftForTicketsMinor } from '../codes/goods'
 import { type Event, salesEndMs } from '../events/event'
-import type { Order, Payment, Refund, TicketLine } from '../orders/order'
+import type { Order, Refund, TicketLine } from '../orders/order'
 import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
-import { dueFor } from '../orders/way-back'
 
 /* How a cancelled or postponed ("called off") performance affects an order. */
 
@@ -32,13 +31,6 @@ export const dueCalledOff = (order: Order): Refund[] =>
 /** Whether the order is a manual ticket with all its refunds still due. If so, it can still be voided to correct a typo. */
 export const isManualTicketDueBack = (order: Order): boolean =>
   order.blank !== undefined && order.refunds.length > 0 && dueCalledOff(order).length === order.refunds.length
-
-/**
- * Whether this card payment has a refund due after a cancellation or postponement. Correcting the payment to cash would
- * allow the refund to be paid from the drawer.
- */
-export const isDueToCard = (order: Order, payment: Payment): boolean =>
-  payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
 /** The refund for these tickets when the venue cancels or postpones their performance: their price plus their fees. */
 export const calledOffMinor = (order: Order, lines: readonly TicketLine[]): number =>

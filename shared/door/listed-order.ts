@@ -2,16 +2,18 @@ import { isManualTicketInUse, lostToCancellation } from '../cancelling/called-of
 import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
-import type { Exchange, Order, Place, TicketLine } from '../orders/order'
+import { withTicketIds } from '../orders/entries'
+import type { Order, Place, TicketLine } from '../orders/order'
 import { isGivenAway, isSamePlace, keptLines } from '../orders/order-rules'
 import { hasValidTickets, stateOf } from '../orders/order-states'
+import { doorIdOf, placeId } from '../orders/ticket-id'
 
 export interface ListedTicket
   extends Pick<
     TicketLine,
     'eventId' | 'areaName' | 'placeLabel' | 'door' | 'ticketType' | 'priceType' | 'priceName'
   > {
-  /** The ticket's original place in its order, so that a reseated customer is not counted twice. */
+  /** See `doorIdOf`. It survives a change of seats, so a reseated customer is not counted twice. */
   ticketId: string
   /** The places that may be printed on the ticket, including earlier ones after a move. */
   papers: string[]
@@ -59,25 +61,15 @@ export interface ListedOrder {
   }[]
 }
 
-export const placeId = ({ areaId, slot }: Pick<Place, 'areaId' | 'slot'>): string => `${areaId}.${slot}`
-
-export function listedOrder(order: Order, name: string | undefined): ListedOrder {
+export function listedOrder(stored: Order, name: string | undefined): ListedOrder {
+  const order = withTicketIds(stored)
   const { orderId, number, exchanges = [], goods = [], blankOf } = order
   const kept = new Set(keptLines(order))
-  const taken = new Set(
-    order.lines.flatMap(({ eventId, ticketId }) => (ticketId ? `${eventId} ${ticketId}` : [])),
-  )
-  const tickets = order.lines.map(line => {
-    let ticketId = firstPlace(order, line, exchanges)
-    // This place may be where another ticket in the order started out, in which case its id is already taken.
-    while (!line.ticketId && taken.has(`${line.eventId} ${ticketId}`)) ticketId += '_'
-    taken.add(`${line.eventId} ${ticketId}`)
-    return listedTicket(order, line, ticketId, kept.has(line) ? undefined : 'refunded')
-  })
   const given = kept.size > 0 ? 'replaced' : 'refunded'
-  for (const [at, { from }] of exchanges.entries())
-    for (const line of from)
-      tickets.push(listedTicket(order, line, firstPlace(order, line, exchanges.slice(0, at)), given))
+  const tickets = [
+    ...order.lines.map(line => listedTicket(order, line, kept.has(line) ? undefined : 'refunded')),
+    ...exchanges.flatMap(({ from }) => from.map(line => listedTicket(order, line, given))),
+  ]
   return {
     orderId,
     number,
@@ -128,22 +120,8 @@ const beforeMoves = (order: Order, line: TicketLine): TicketLine => ({
   ...movesOf(order, line)[0]?.from,
 })
 
-function firstPlace(order: Order, line: TicketLine, exchanges: readonly Exchange[]): string {
-  let first = line
-  for (const { from, to } of exchanges.toReversed()) {
-    if (first.ticketId) break
-    const given = from[to.findIndex(place => isSamePlace(place, first))]
-    if (given?.eventId === line.eventId) first = given
-  }
-  return first.ticketId ?? placeId(movesOf(order, first)[0]?.from ?? first)
-}
-
-function listedTicket(
-  order: Order,
-  line: TicketLine,
-  ticketId: string,
-  gone: ListedTicket['gone'],
-): ListedTicket {
+function listedTicket(order: Order, line: TicketLine, gone: ListedTicket['gone']): ListedTicket {
+  const ticketId = doorIdOf(line)
   const { eventId, areaName, placeLabel, door, ticketType, priceType, priceName, issue = 1 } = line
   const { areaId, slot, season } = line
   const earlier = movesOf(order, line).map(({ from }) => ({ ...from, eventId }))

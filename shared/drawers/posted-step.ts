@@ -1,11 +1,12 @@
-import { type GoodsFlow, goodsFlowsOf } from '../codes/goods'
+import { entriesOf, withEntries } from '../orders/entries'
+import { balanceMinor } from '../orders/entries/balances'
+import { flowsOf, type GoodsFlow, goodsFlowsOf, type TicketFlow } from '../orders/flows'
 import type { Order, Payment, Refund } from '../orders/order'
 import { countsAsRevenue } from '../orders/order-states'
 import { rateOn } from '../orders/taxes'
-import { flowsOf, type TicketFlow } from '../orders/ticket-flows'
 import { sum } from '../orders/worth'
 import { movedMinor } from '../selling/cash'
-import { amountOf, totalOf, turnoverMinor } from './figures'
+import { totalOf } from './figures'
 import type { PostingFigures } from './posting'
 import type { ShiftMark } from './shift-mark'
 
@@ -56,7 +57,8 @@ function moneyMoved({ before, after }: OrderChange): PostedMoney[] {
  * @param isAdvance whether a performance starting at that time falls on a later business day
  */
 export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) => boolean): PostingFigures {
-  const { before, after, operationId } = change
+  const { before, operationId } = change
+  const after = withEntries(change.after)
   const isSold = countsAsRevenue(after) && !(before && countsAsRevenue(before))
   const isMeant = (id: string) => (operationId ? id === operationId : !before?.operations.includes(id))
   const isNow = (flow: TicketFlow | GoodsFlow) =>
@@ -88,8 +90,11 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     },
     ...goodsFlowsOf(after).filter(isNow).map(goodsFigures),
   ])
-  return { ...figures, heldMinor: amountOf(money) - figures.roundingMinor - turnoverMinor(figures) }
+  return { ...figures, heldMinor: heldMinor(after) - (before ? heldMinor(before) : 0) }
 }
+
+/** The money that the venue holds for the customer: deposits, charges for an unfinished sale, and refunds due. */
+const heldMinor = (order: Order) => balanceMinor(entriesOf(order), 'credit', 'due')
 
 function taxRows(flows: readonly TicketFlow[], order: Order): PostingFigures['taxes'] {
   return [...new Set(flows.map(({ line }) => rateOn(line, order)))].flatMap(basisPoints => {

@@ -1,6 +1,7 @@
 import type { MovedSeat, NamedPlace, Order, Place, TicketLine } from '../orders/order'
 import { isSamePlace, keptLines } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
+import { ticketIdOf, withTicketId } from '../orders/ticket-id'
 
 /*
  * Moving a performance to another plan changes a ticket's seat but not its issue number. The customer's printed ticket
@@ -28,7 +29,7 @@ export function withSeatsMoved(order: Order, operationId: string, changes: reado
     const at = lines.findLastIndex(line => isSamePlace(line, from))
     const line = lines[at]
     if (!line) throw new Error(`order ${order.number} has no ticket for ${from.areaId} ${from.slot}`)
-    const moved = { ...line, ...to }
+    const moved = order.entries ? withTicketId({ ...line, ...to }, ticketIdOf(line)) : { ...line, ...to }
     // If this place was returned earlier, the order has two lines for it, and the later line must be the valid one.
     if (lines.slice(at + 1).some(other => isSamePlace(other, moved))) {
       lines.splice(at, 1)
@@ -59,7 +60,7 @@ export function namedPlaceOf({ areaId, slot, areaName, placeLabel, door }: Ticke
 }
 
 /** The moves that led to a ticket's current seat, earliest first. */
-export function movesOf({ moves = [] }: Pick<Order, 'moves'>, line: TicketLine): MovedSeat[] {
+export function movesOf({ moves = [] }: Pick<Order, 'moves'>, line: Place): MovedSeat[] {
   const way: MovedSeat[] = []
   for (const { eventId, seats } of moves.toReversed()) {
     const seat = way[0]?.from ?? line

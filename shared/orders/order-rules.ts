@@ -23,6 +23,21 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
   return kept
 }
 
+/** Returns a function that lists the lines that a step returned. If a place has two lines, the earlier one went first. */
+export function returnedLines({
+  lines,
+  refunds,
+}: Pick<Order, 'lines' | 'refunds'>): (step: string) => TicketLine[] {
+  const left = [...lines]
+  const returned = refunds.map(refund =>
+    refund.lines.flatMap(place => {
+      const at = left.findIndex(line => isSamePlace(line, place))
+      return at < 0 ? [] : left.splice(at, 1)
+    }),
+  )
+  return step => returned.filter((_, n) => refunds[n]?.operationId === step).flat()
+}
+
 /** The order's pending card payment. Cards are charged one at a time and in order, so later cards have not been started. */
 export function openCard({ payments }: { payments: readonly Payment[] }): Payment | undefined {
   return payments.find(({ method, status }) => method === 'card' && status === 'pending')

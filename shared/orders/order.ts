@@ -5,6 +5,7 @@ import { shiftMark } from '../drawers/shift-mark'
 import { instant } from '../events/event'
 import { seatKind } from '../halls/seat-kind'
 import { brought } from '../imports/brought'
+import { orderEntry } from './entries/entry'
 import { invoice } from './invoice'
 import { elsewhere } from './old-ticket'
 import { orderState } from './order-states'
@@ -38,7 +39,7 @@ export const ticketLine = place.extend({
   isComp: z.boolean().optional(),
   /** Which printing of this ticket is valid at the door. Defaults to the first. */
   issue: z.number().int().min(2).max(255).optional(),
-  /** The id used at the doors. It is stored only after a swap, when the order no longer records the original place. */
+  /** Stored once the ticket has left its first place; read it with `ticketIdOf`. Before format version 6, only a swap stores it. */
   ticketId: z.string().optional(),
   /** Absent for an ordinary seat. */
   seatKind: seatKind.exclude(['seat']).optional(),
@@ -363,6 +364,8 @@ export const order = z.looseObject({
   moves: z.array(move).optional(),
   /** The orders that were started to replace the tickets removed by step `lostIn`. For each step, only the last order can exist. */
   rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
+  /** Where the order's money went. Stored from format version 6; read them with `entriesOf`. */
+  entries: z.array(orderEntry).optional(),
   /** The ids of the steps carried out on the order. If a response is lost, they show whether the step succeeded. */
   operations: z.array(id).default([]),
   /** The same steps in order, each with its user, time and terminal, so that the history can be shown without a search. */

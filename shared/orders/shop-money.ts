@@ -1,7 +1,7 @@
 import { keyNameOf } from '../api/api-keys'
 import { dueCalledOff } from '../cancelling/called-off'
 import type { Order, Payment, Refund } from './order'
-import { dueFor } from './way-back'
+import { dueFor, paymentsBehind } from './way-back'
 
 /** The API key name of the shop that took this payment. Gift card payments always belong to the venue. */
 export function shopThatTook({ orderId, seller, steps = [] }: Order, payment: Payment): string | undefined {
@@ -35,14 +35,10 @@ export const shopThatPays = (order: Order, refund: Refund): string | undefined =
     ? keyNameOf(refund.by)
     : dueFromShops(order).find(due => due.refund === refund)?.shop
 
-/**
- * The payment that a shop's refund reverses. A paid refund does not record this, so it is found only if the shop took
- * exactly one payment.
- */
+/** The payment that a shop's refund reverses. */
 export function paymentBehind(order: Order, refund: Refund): Payment | undefined {
-  if (refund.status === 'due') return dueFromShops(order).find(due => due.refund === refund)?.payment
   const shop = shopThatPays(order, refund)
-  const taken = order.payments.filter(
+  const taken = paymentsBehind(order, refund).filter(
     payment => shop && payment.method === refund.method && shopThatTook(order, payment) === shop,
   )
   return taken.length === 1 ? taken[0] : undefined

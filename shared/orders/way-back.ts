@@ -1,6 +1,12 @@
-import { dueFromAgency, isElsewhere, withAgencyMinor } from './elsewhere'
-import { type Order, type Payment, type Place, type Refund, ticketsMinor } from './order'
+import { isCalledOff } from '../cancelling/called-off'
+import { withAgencyMinor } from './elsewhere'
+import { entriesOf, withEntries } from './entries'
+import { addFunding, allocate, Balances, within } from './entries/balances'
+import { owedBy } from './entries/book'
+import type { Funding } from './entries/entry'
+import type { Order, Payment, Place, Refund } from './order'
 import { isSamePlace, keptLines } from './order-rules'
+import { ticketIdOf } from './ticket-id'
 
 /** A refund method. A refund to a gift card credits the card. */
 type RefundDestination =
@@ -15,130 +21,90 @@ export function wayBack({ method, reference }: Payment | Refund): RefundDestinat
   return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
 }
 
-/** The method of the payment being refunded, regardless of how the refund was eventually paid. */
-const owedBy = ({ dueBy, method, cameBefore }: Refund) => (cameBefore ? 'before' : (dueBy ?? method))
-
 interface RefundShare<To = RefundDestination> {
   to: To
   amountMinor: number
   cameBefore?: true
 }
 
-/** Splits `dueMinor` over the payments that have not been refunded yet. For a free ticket, returns a single zero amount. */
-export function waysBack(order: Pick<Order, 'payments' | 'refunds'>, dueMinor: number): RefundShare[] {
-  const returned = new Map<string, number>()
-  const wayOf = (method: string, reference: string | undefined) =>
-    method === 'gift' ? `gift ${reference}` : method
-  for (const refund of order.refunds) {
-    const way = wayOf(owedBy(refund), refund.reference)
-    returned.set(way, (returned.get(way) ?? 0) + refund.amountMinor)
-  }
-  let leftMinor = dueMinor
-  const parts: RefundShare[] = []
-  const take = (to: RefundDestination, atMostMinor: number, cameBefore = false) => {
-    const amountMinor = Math.min(leftMinor, atMostMinor)
-    leftMinor -= amountMinor
-    if (amountMinor > 0) parts.push({ to, amountMinor, ...(cameBefore && { cameBefore }) })
-  }
-  for (const payment of order.payments) {
-    const { method, status, amountMinor, reference } = payment
-    if (status !== 'captured') continue
-    const way = wayOf(method, reference)
-    const goneMinor = Math.min(amountMinor, returned.get(way) ?? 0)
-    returned.set(way, (returned.get(way) ?? 0) - goneMinor)
-    take(wayBack(payment), amountMinor - goneMinor, method === 'before')
-  }
-  // If an earlier refund used another method, there can be a remainder that matches no payment.
-  take({ method: 'cash' }, leftMinor)
-  return parts.length > 0 ? parts : [{ to: { method: 'cash' }, amountMinor: 0 }]
+/** What a refund is for. A refund of deposits is for nothing. */
+export interface Returned {
+  lines?: readonly Place[]
+  /** Positions in the order's goods. */
+  goods?: readonly number[] | undefined
+  /** The tickets are being exchanged for cheaper ones, so the latest payment is refunded first. */
+  isExchange?: boolean
 }
 
-/** The refunds due against this payment. As in `waysBack`, each method's refunds are allocated to its payments in order. */
-export function dueFor(order: Pick<Order, 'payments' | 'refunds'>, payment: Payment): Refund[] {
-  const payments = order.payments.filter(
-    other => other.method === payment.method && other.status === 'captured',
-  )
-  const refunds = order.refunds.filter(refund => owedBy(refund) === payment.method)
-  const beforeMinor = (all: readonly (Payment | Refund)[], one: Payment | Refund) =>
-    all.slice(0, all.indexOf(one)).reduce((sum, other) => sum + other.amountMinor, 0)
-  return refunds.filter(refund => {
-    const fromMinor = beforeMinor(refunds, refund) - beforeMinor(payments, payment)
-    const isWithin = fromMinor >= 0 && fromMinor + refund.amountMinor <= payment.amountMinor
-    return refund.status === 'due' && (payments.length === 1 || isWithin)
+/** Splits a refund over the payments that funded what is being returned. */
+function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isExchange }: Returned) {
+  const order = withEntries(stored)
+  const balances = new Balances(order.entries ?? [])
+  const returned = keptLines(order).filter(line => lines.some(place => isSamePlace(line, place)))
+  const freed = balances.fundingOf([...returned.map(ticketIdOf), ...goods])
+  const credit = addFunding({ ...balances.credit }, freed)
+  const paymentIds = order.payments.map(({ paymentId }) => paymentId)
+  if (isExchange) paymentIds.reverse()
+  const limits = [within(freed, credit), within(credit), within(balances.refundable)]
+  const funding = allocate(dueMinor, paymentIds, ...limits)
+  // Several payments share an id if they stand for the gift card that paid for a rebooked order. They are refunded in turn.
+  const refunded = addFunding({ ...balances.received }, balances.refundable, -1)
+  return order.payments.flatMap(payment => {
+    const { paymentId } = payment
+    const goneMinor = Math.min(payment.amountMinor, refunded[paymentId] ?? 0)
+    const amountMinor = Math.min(funding[paymentId] ?? 0, payment.amountMinor - goneMinor)
+    addFunding(refunded, { [paymentId]: goneMinor }, -1)
+    addFunding(funding, { [paymentId]: amountMinor }, -1)
+    return amountMinor > 0 ? { payment, amountMinor } : []
   })
 }
 
-const freeAtAgencyMinor = (order: Pick<Order, 'payments' | 'refunds'>): number =>
-  dueFromAgency(order).reduce((left, refund) => left - refund.amountMinor, withAgencyMinor(order))
+const toOwnMethod = ({ payment, amountMinor }: ReturnType<typeof sharesOf>[number]): RefundShare => ({
+  to: wayBack(payment),
+  amountMinor,
+  ...(payment.method === 'before' && { cameBefore: true }),
+})
 
-/**
- * The amount that an agency holds for these tickets. Tickets that still have their original seats are valued at the
- * agency's prices, and exchanged tickets share the rest of the agency's money.
- */
-function agencyShareMinor(order: Order, lines: readonly Place[]): number {
-  const listedMinor = (line: Place) =>
-    order.elsewhere?.tickets.find(ticket => !ticket.isCancelled && isSamePlace(ticket, line))?.priceMinor
-  const isExchanged = (line: Place) => listedMinor(line) === undefined
-  const worthOf = (those: readonly Place[]) =>
-    those.reduce((all, ticket) => all + (listedMinor(ticket) ?? 0), 0)
-  const kept = keptLines(order)
-  const restMinor = Math.max(0, freeAtAgencyMinor(order) - worthOf(kept))
-  const exchanged = lines.filter(isExchanged).length
-  return worthOf(lines) + (exchanged && Math.round((restMinor * exchanged) / kept.filter(isExchanged).length))
-}
+/** The refund of a free ticket is a single zero amount. */
+const orNothing = <To>(shares: RefundShare<To>[]): RefundShare<To | RefundDestination>[] =>
+  shares.length > 0 ? shares : [{ to: { method: 'cash' }, amountMinor: 0 }]
 
-/**
- * The agency refunds `dueMinor`, up to the amount that it holds for these tickets. The rest was paid at the venue and is
- * refunded to the original payment method.
- */
-export function throughAgency(
-  order: Order,
-  dueMinor: number,
-  lines: readonly Place[],
-): RefundShare<RefundDestination | { method: 'agency' }>[] {
-  const isPart = lines.length > 0 && lines.length < keptLines(order).length
-  const atMostMinor = Math.min(freeAtAgencyMinor(order), isPart ? agencyShareMinor(order, lines) : Infinity)
-  const amountMinor = Math.min(dueMinor, freeAtAgencyMinor(order) > 0 ? atMostMinor : dueMinor)
-  const here = {
-    payments: order.payments.filter(payment => !isElsewhere(payment)),
-    refunds: order.refunds.filter(refund => !isElsewhere(refund)),
-  }
-  const rest = amountMinor < dueMinor ? waysBack(here, dueMinor - amountMinor) : []
-  return [{ to: { method: 'agency' } as const, amountMinor }, ...rest]
-}
+/** How the venue refunds `dueMinor` to a customer at the counter. Money that was taken elsewhere is refunded in cash. */
+export const waysBack = (order: Order, dueMinor: number, returned: Returned): RefundShare[] =>
+  orNothing(sharesOf(order, dueMinor, returned).map(toOwnMethod))
 
-/**
- * An order's payments. Those taken by the previous system are capped at what it charged for these tickets, or for the
- * tickets that they replaced.
- */
-function paidFor(order: Order, lines: readonly Place[]): Pick<Order, 'payments' | 'refunds'> {
-  const old = order.elsewhere?.tickets.filter(ticket => !ticket.isCancelled) ?? []
-  const isAmong = (those: readonly Place[]) => (place: Place) =>
-    those.some(candidate => isSamePlace(candidate, place))
-  const exchangedOf = (those: readonly Place[]) => those.filter(line => !isAmong(old)(line)).length
-  const cameBefore = order.elsewhere && order.payments.some(payment => payment.method === 'before')
-  if (exchangedOf(lines) === 0 || !cameBefore) return order
-  const givenMinor = ticketsMinor(old.filter(ticket => !isAmong(order.lines)(ticket)))
-  const shareMinor =
-    ticketsMinor(old.filter(isAmong(lines))) +
-    Math.round((givenMinor * exchangedOf(lines)) / exchangedOf(order.lines))
-  const goneMinor = order.refunds.reduce(
-    (all, refund) => all + (owedBy(refund) === 'before' ? refund.amountMinor : 0),
-    0,
+/** Like `waysBack`, but money that an agency took is refunded by that agency. */
+export const waysOwed = (order: Order, dueMinor: number, returned: Returned) =>
+  orNothing<RefundDestination | { method: 'agency' }>(
+    sharesOf(order, dueMinor, returned).map(share =>
+      share.payment.method === 'agency'
+        ? { to: { method: 'agency' }, amountMinor: share.amountMinor }
+        : toOwnMethod(share),
+    ),
   )
-  const payments = order.payments.map(payment =>
-    payment.method === 'before'
-      ? { ...payment, amountMinor: Math.min(payment.amountMinor, goneMinor + shareMinor) }
-      : payment,
-  )
-  return { payments, refunds: order.refunds }
+
+/** The payments that a refund draws on. */
+export function paymentsBehind(order: Order, { refundId }: Refund): Payment[] {
+  const funding: Funding = {}
+  for (const entry of entriesOf(order))
+    if (entry.refund === refundId && entry.from === 'credit') addFunding(funding, entry.funding)
+  return order.payments.filter(({ paymentId }) => paymentId in funding)
 }
 
-/** Like `waysBack`, but for a customer who is not at the counter. Money taken by an agency must be refunded by that agency. */
-export const waysOwed = (order: Order, dueMinor: number, lines: readonly Place[]) =>
-  dueMinor > 0 && freeAtAgencyMinor(order) > 0
-    ? throughAgency(order, dueMinor, lines)
-    : waysBack(paidFor(order, lines), dueMinor)
+/** The refunds that are due to this payment's method, and draw on no other payment of that method. */
+export const dueFor = (order: Order, payment: Payment): Refund[] =>
+  order.refunds.filter(refund => {
+    if (refund.status !== 'due' || owedBy(refund) !== payment.method) return false
+    const behind = paymentsBehind(order, refund).filter(({ method }) => method === payment.method)
+    return behind.length === 1 && behind[0]?.paymentId === payment.paymentId
+  })
+
+/**
+ * Whether this card payment has a refund due after a cancellation or postponement. Correcting the payment to cash would
+ * allow the refund to be paid from the drawer.
+ */
+export const isDueToCard = (order: Order, payment: Payment): boolean =>
+  payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
 /**
  * The refunds due that will be paid by `method`. For an agency, this is only as many as its money covers. With

@@ -1,3 +1,4 @@
+import type { OrderEntry } from './entries/entry'
 import { feeOn, feesOf } from './fees'
 import type { Order, TicketLine } from './order'
 import { paidPricesMinor, spreadMinor, taxesOf } from './order-rules'
@@ -54,7 +55,7 @@ export function worthOf(
 }
 
 /** Returns a function that splits each part of a refund proportionally over these tickets, covering prices before fees. */
-export function givingBack(worths: readonly Worth[]): (amountMinor: number) => Worth[] {
+export function refundParts(worths: readonly Worth[]): (amountMinor: number) => Worth[] {
   const weights = worths.map(({ paidMinor, feeMinor }) => Math.max(0, paidMinor - feeMinor))
   const fees = worths.map(({ feeMinor }) => feeMinor)
   let givenMinor = 0
@@ -74,13 +75,19 @@ export function givingBack(worths: readonly Worth[]): (amountMinor: number) => W
 function backOf({ paidMinor, feeMinor, taxMinor }: Worth, backMinor: number): Worth {
   const feeBackMinor = Math.max(0, backMinor - (paidMinor - feeMinor))
   const taxBackMinor = paidMinor > 0 ? Math.round((taxMinor * backMinor) / paidMinor) : 0
-  return negative({
+  return {
     priceMinor: backMinor - feeBackMinor,
     discountMinor: 0,
     feeMinor: feeBackMinor,
     taxMinor: taxBackMinor,
     paidMinor: backMinor,
-  })
+  }
+}
+
+/** The breakdown that an entry records. */
+export function worthIn(entry: OrderEntry | undefined): Worth {
+  const { amountMinor: paidMinor = 0, discountMinor = 0, feeMinor = 0, taxMinor = 0 } = entry ?? {}
+  return { priceMinor: paidMinor + discountMinor - feeMinor, discountMinor, feeMinor, taxMinor, paidMinor }
 }
 
 export const nothing: Worth = { priceMinor: 0, discountMinor: 0, feeMinor: 0, taxMinor: 0, paidMinor: 0 }

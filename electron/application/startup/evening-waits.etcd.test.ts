@@ -10,7 +10,7 @@ it('withholds data that an older till would misread, until new features are enab
   await using venue = await startDrawerVenue({ isRaised: false })
   const { manager } = await venue.start()
   await enrolOlderTill(venue.keys)
-  await expect.poll(async () => (await manager.system.welcome()).isSwitchedOn).toBe(false)
+  await expect.poll(async () => (await manager.system.welcome()).awaitedFormats).toContain('changes')
   const key = { keyId: newId(), name: 'Turnstile', perMinute: 60 }
   const place = { eventId: 'any', areaId: 'any', slot: 0, ticketType: 'any', priceType: 'any' }
   const { eventId, ...choice } = place

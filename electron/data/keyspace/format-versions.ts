@@ -17,6 +17,8 @@ export const formatVersions = {
    * supervisor; donations and season tickets.
    */
   changes: 5,
+  /** Orders with entries and lasting ticket ids. */
+  entries: 6,
 }
 
 /** The highest format version that this release supports. */

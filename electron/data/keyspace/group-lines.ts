@@ -1,4 +1,6 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { z } from 'zod'
+import { type OrderEntry, orderEntry } from '#shared/orders/entries/entry'
 import { type Place, place, ticketLine } from '#shared/orders/order'
 
 /** The minimum number of tickets at which lines are packed. Shorter lists stay plain, which is easier to read. */
@@ -9,14 +11,18 @@ type StoredTicketLine = z.infer<typeof ticketLine>
 const kind = ticketLine.omit({ slot: true, placeLabel: true })
 type TicketLineKind = z.infer<typeof kind>
 
-/** The kind's index, the slot, and the label. The label is omitted if it is the same as in the previous row. */
-type PackedTicketLine = [kind: number, slot: number, placeLabel?: string]
+/**
+ * The label is omitted if it is the same as in the previous row. From format version 6, a row can end with the rest of the
+ * ticket's id, whose beginning is the `ticketId` of its kind.
+ */
+type PackedTicketLine = [kind: number, slot: number, placeLabel?: string, idEnd?: string]
 
 /** A group has thousands of rows, and this custom check is ten times faster than a schema. */
 const row = z.custom<PackedTicketLine>(
   value =>
     Array.isArray(value) &&
-    (value.length === 2 || (value.length === 3 && typeof value[2] === 'string')) &&
+    value.length <= 4 &&
+    value.every((part, n) => n < 2 || typeof part === 'string') &&
     Number.isInteger(value[0]) &&
     Number.isInteger(value[1]) &&
     value[1] >= 0 &&
@@ -25,12 +31,13 @@ const row = z.custom<PackedTicketLine>(
 
 const packedLines = z
   .strictObject({ kinds: z.array(kind), rows: z.array(row) })
-  .refine(({ kinds, rows }) => rows.every(([n]) => n in kinds) && (rows[0]?.length ?? 3) === 3)
+  .refine(({ kinds, rows }) => rows.every(([n]) => n in kinds) && (rows[0]?.length ?? 3) >= 3)
   .transform(({ kinds, rows }): StoredTicketLine[] => {
     let lastLabel = ''
-    return rows.map(([n, slot, placeLabel = lastLabel]) => {
+    return rows.map(([n, slot, placeLabel = lastLabel, idEnd]) => {
       lastLabel = placeLabel
-      return { ...(kinds[n] as TicketLineKind), slot, placeLabel }
+      const line = { ...(kinds[n] as TicketLineKind), slot, placeLabel }
+      return idEnd ? { ...line, ticketId: line.ticketId + idEnd } : line
     })
   })
 
@@ -51,17 +58,21 @@ export const storedLines = z.union([z.array(ticketLine), packedLines])
  * Packs a group's lines, so that 2,000 lines with their claims and order fit into etcd's request limit of 1.5 MiB.
  * Lines that differ only in slot and label store their other fields once. Short lists stay plain, and so do lines that
  * have little in common.
+ * @param packsIds whether the format version allows ticket ids in the rows
  */
-export function packLines(lines: readonly StoredTicketLine[]): unknown {
+export function packLines(lines: readonly StoredTicketLine[], packsIds = false): unknown {
   if (lines.length < packedFrom) return lines
   const kinds: TicketLineKind[] = []
   const numbers = new Map<string, number>()
   let before: { line: StoredTicketLine; n: number } | undefined
-  const rows = lines.map((line): PackedTicketLine => {
+  const rows = lines.map((whole): PackedTicketLine => {
+    const [, idStart, idEnd] = (packsIds && whole.ticketId?.match(/^(.+\.)(.+)$/)) || []
+    const line = idStart ? { ...whole, ticketId: idStart } : whole
     const { slot, placeLabel } = line
     const n = before && sameKind(before.line, line) ? before.n : numberOf(line)
     const sameLabel = before?.line.placeLabel === placeLabel
     before = { line, n }
+    if (idEnd) return [n, slot, placeLabel, idEnd]
     return sameLabel ? [n, slot] : [n, slot, placeLabel]
   })
   return kinds.length * 4 > lines.length ? lines : { kinds, rows }
@@ -94,3 +105,22 @@ export function packPlaces(places: readonly Place[]): unknown {
   }
   return areas
 }
+
+/** A group has several entries for each ticket. They are so alike that compression leaves about a twentieth of their size. */
+export const packEntries = (entries: readonly OrderEntry[]): unknown =>
+  entries.length < packedFrom ? entries : deflateRawSync(JSON.stringify(entries)).toString('base64')
+
+function unpackEntries(text: string): unknown {
+  try {
+    return JSON.parse(inflateRawSync(Buffer.from(text, 'base64')).toString())
+  } catch {
+    // Fails validation, so the order is reported as unreadable.
+    return undefined
+  }
+}
+
+/** Accepts stored entries in either form, and always yields the plain form. */
+export const storedEntries = z.union([
+  z.array(orderEntry),
+  z.string().transform(unpackEntries).pipe(z.array(orderEntry)),
+])

@@ -18,7 +18,7 @@ import { entered } from '#shared/selling/baskets-contract'
 import { blockWhy } from '#shared/selling/block'
 import { aggregate } from './aggregate'
 import { formatVersions, risesWithVenue } from './format-versions'
-import { packLines, packPlaces, storedLines, storedPlaces } from './group-lines'
+import { packEntries, packLines, packPlaces, storedEntries, storedLines, storedPlaces } from './group-lines'
 
 /** Slot numbers in keys are padded to this many digits, so that the keys sort numerically. */
 const slotDigits = 6
@@ -175,23 +175,32 @@ export const storedOrder = settledOrder.extend({
     .array(settledOrder.shape.exchanges.unwrap().element.extend({ from: storedLines, to: storedPlaces }))
     .optional(),
   cancelled: z.array(settledOrder.shape.cancelled.unwrap().element.extend({ lines: storedLines })).optional(),
+  entries: storedEntries.optional(),
 })
 
 export function shortOrder(value: z.output<typeof storedOrder>): unknown {
-  const { lines, exchanges, cancelled } = value
+  const { lines, exchanges, cancelled, entries } = value
+  const pack = (some: readonly TicketLine[]) => packLines(some, entries !== undefined)
   return {
     ...value,
-    lines: packLines(lines),
+    lines: pack(lines),
     ...(exchanges && {
-      exchanges: exchanges.map(one => ({ ...one, from: packLines(one.from), to: packPlaces(one.to) })),
+      exchanges: exchanges.map(one => ({ ...one, from: pack(one.from), to: packPlaces(one.to) })),
     }),
-    ...(cancelled && { cancelled: cancelled.map(one => ({ ...one, lines: packLines(one.lines) })) }),
+    ...(cancelled && { cancelled: cancelled.map(one => ({ ...one, lines: pack(one.lines) })) }),
+    ...(entries && { entries: packEntries(entries) }),
   }
 }
 
 /** Older tills would treat the price of goods as ticket money, and charge for a deposit again. */
 const hasGoodsOrDeposits = ({ goods, payments }: Partial<Order>) =>
   goods !== undefined || payments?.some(({ isDeposit }) => isDeposit)
+
+function formatNeededBy(stored: Partial<Order>): number {
+  if (stored.entries) return formatVersions.entries
+  if (stored.elsewhere || hasDonationOrSeason(stored)) return formatVersions.changes
+  return hasGoodsOrDeposits(stored) ? formatVersions.goods : formatVersions.first
+}
 
 export const order = aggregate(
   'order',
@@ -204,11 +213,8 @@ export const order = aggregate(
     repeats: ['orderId'],
     training: 'none',
     comesBack: 'with-trail',
-    version: formatVersions.changes,
-    downgrade: (stored, to) =>
-      'elsewhere' in stored || (to < formatVersions.goods ? hasGoodsOrDeposits : hasDonationOrSeason)(stored)
-        ? undefined
-        : stored,
+    version: formatVersions.entries,
+    downgrade: (stored, to) => (formatNeededBy(stored) > to ? undefined : stored),
     shorten: value => (value.status === 'abandoned' ? value : shortOrder(value)),
   },
 )

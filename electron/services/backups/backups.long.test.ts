@@ -39,7 +39,7 @@ beforeEach(async () => {
   chief = createRouterClient(north.router, { context: north.openPage() })
   // The venue stays below format version 5, so only the sales journals are used for recovery.
   await enrolOlderTill(keys, 'T00')
-  await expect.poll(async () => (await chief.system.welcome()).isSwitchedOn).toBe(false)
+  await expect.poll(async () => (await chief.system.welcome()).awaitedFormats).toContain('changes')
   await chief.session.setUp({ operationId: newId(), username: 'chief', name: 'Chief', password })
   folder = join(dataDir, 'backups')
   south = await startApp({ endpoints }, { namespace })

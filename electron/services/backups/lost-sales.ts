@@ -8,7 +8,7 @@ import { formatVersions, keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import { reaches } from '../../terminal/format-version'
 import type { Uses } from '../../terminal/uses'
-import { orderKey, putOrder } from '../orders'
+import { orderKey, requireEditable, writeOrder } from '../orders'
 import { bookedAgain } from './lost/booked-again'
 import { leftBy } from './lost/described'
 import { skipNumbers } from './lost/numbers'
@@ -110,7 +110,9 @@ async function carryOut(
     recorded(record) {
       const step = { operationId, action, at, by, terminalId, record, shift: booked?.shift, unbooked }
       const operations = [...new Set([...(before?.operations ?? []), ...after.operations, operationId])]
-      return [putOrder({ ...after, operations, steps: [...(before?.steps ?? []), ...lost, step] }, loss.kv)]
+      if (loss.kv) requireEditable({ kv: loss.kv })
+      // The plan has written the claims and indexes, so this writes only the order.
+      return writeOrder(after, { ...after, operations, steps: [...(before?.steps ?? []), ...lost, step] })
     },
     entry: {
       actor: by,

@@ -177,7 +177,7 @@ function rowOf(
   const counted = keptTickets === 0 && open.length > 0 ? open : losses
   const lost = (some: CancellationLoss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
-    ...waysOwed(order, isDoubleSale ? order.totalMinor : wouldGetMinor(party), lines).map(
+    ...waysOwed(order, isDoubleSale ? order.totalMinor : wouldGetMinor(party), { lines }).map(
       ({ to, amountMinor, cameBefore }): MoneyPart => ({
         method: dueWay({ method: to.method, cameBefore }) ?? 'before',
         amountMinor,

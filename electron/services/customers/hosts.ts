@@ -1,7 +1,7 @@
 import type { Connection, KeyValue, Op } from '../../cluster/etcd/model'
 import { nested, put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
-import { allOrders, isOfLaterRelease, putOrder } from '../orders'
+import { allOrders, isOfLaterRelease, writeOrder } from '../orders'
 import { isSameName, wordsOf } from './likeness'
 import { asRead } from './records'
 
@@ -44,7 +44,7 @@ async function allHosts(connection: Connection): Promise<string[]> {
 
 async function rewrites(connection: Connection, isTheirs: (text?: string) => boolean): Promise<Op[]> {
   const steps: Op[] = []
-  const rewrite = (kv: KeyValue, op: Op) => steps.push(nested({ compare: [asRead(kv)], success: [op] }))
+  const rewrite = (kv: KeyValue, ...success: Op[]) => steps.push(nested({ compare: [asRead(kv)], success }))
   for (const kind of [keyspace.claim, keyspace.lent])
     for await (const { kvs } of connection.pages(kind.prefix()))
       for (const kv of kvs.filter(({ value }) => value.includes('"holder":'))) {
@@ -54,6 +54,6 @@ async function rewrites(connection: Connection, isTheirs: (text?: string) => boo
       }
   for await (const record of allOrders(connection, { where: ({ value }) => value.includes('"guestOf":') }))
     if (isTheirs(record.order.guestOf) && !isOfLaterRelease(record))
-      rewrite(record.kv, putOrder({ ...record.order, guestOf: '' }))
+      rewrite(record.kv, ...writeOrder(record.order, { ...record.order, guestOf: '' }))
   return steps
 }

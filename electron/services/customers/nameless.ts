@@ -4,9 +4,9 @@ import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import type { Connection, KeyValue, Op } from '../../cluster/etcd/model'
-import { packed, put, remove } from '../../cluster/etcd/txn'
-import { keyspace, purchasesOf } from '../../data/keyspace'
-import { allOrders, isOfLaterRelease, type OrderRecord, putOrder } from '../orders'
+import { packed, put } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { allOrders, isOfLaterRelease, type OrderRecord, requireEditable, writeOrder } from '../orders'
 import { mailAbout, removal } from './personal-keys'
 import { asRead } from './records'
 
@@ -56,12 +56,8 @@ export async function makeNameless(
 ): Promise<boolean> {
   const after = { ...nameless(order, moment), buyer }
   const mail = await mailAbout(connection, order.orderId)
-  const success: Op[] = [putOrder(after, kv), ...mail.flatMap(removal)]
-  if (buyer !== order.buyer)
-    success.push(
-      ...[...purchasesOf(order).keys()].map(key => remove(key)),
-      ...[...purchasesOf(after)].map(([key, text]) => put(key, text)),
-    )
+  requireEditable({ kv })
+  const success: Op[] = [...writeOrder(order, after), ...mail.flatMap(removal)]
   const { keptInvoice } = keyspace
   if (keptUntil(order, moment) && order.invoice)
     success.push(put(keptInvoice.key(order.invoice.issuedAt, order.orderId), keptInvoice.encode({})))

@@ -1,7 +1,7 @@
 import { usualAudienceRules } from '#shared/audience/audience'
 import { Refusal } from '#shared/contract/refusals'
 import { absent, put } from '../../cluster/etcd/txn'
-import { formatVersions, keyspace, releaseFormatVersion } from '../../data/keyspace'
+import { formatVersions, keyspace } from '../../data/keyspace'
 import { settingOf, venueFormatVersion } from '../../data/replica'
 import { raiseFor } from '../../terminal/raise-format-version'
 import type { StatusBoard } from '../../terminal/status'
@@ -24,7 +24,7 @@ export async function fillWithDemo(terminal: TerminalParts, status: StatusBoard)
   const marked = await connection.get(keyspace.config.demo.key())
   if (marked) await replica.reached(marked.modRevision)
   // Like every new venue, the demo starts at this release's format version.
-  await raiseFor(terminal, demoAdmin, releaseFormatVersion)
+  await raiseFor(terminal, demoAdmin, formatVersions.changes)
   await keepLaterReservations(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }

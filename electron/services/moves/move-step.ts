@@ -62,7 +62,7 @@ export interface NewSeat {
  * @throws Refusal `NOT_MOVED` if the transaction is still too large; `UPDATE_NEEDED`
  */
 export function moveStep(
-  options: Uses<'terminalId' | 'clock'> & MoveLimits,
+  options: Uses<'clock' | 'terminalId' | 'replica'> & MoveLimits,
   by: Actor,
   move: { operationId: string; survey: Survey; orders: readonly OrderRecord[]; newSeats: readonly NewSeat[] },
 ): AdministrativeStep {

@@ -3,12 +3,12 @@ import { type Reseating, saySame, withSeatsMoved } from '#shared/moves/moved-tic
 import { type Slot, slotKey, slotOf } from '#shared/moves/seating'
 import { keptLines } from '#shared/orders/order-rules'
 import type { Compare, Op } from '../../cluster/etcd/model'
-import { put, remove, unchanged } from '../../cluster/etcd/txn'
+import { put, unchanged } from '../../cluster/etcd/txn'
 import { claimsOf } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import type { Uses } from '../../terminal/uses'
-import { type OrderRecord, putOrder } from '../orders'
+import { type OrderRecord, readyForStep, requireEditable, writeOrder } from '../orders'
 import type { Arrangement } from './reading'
 import { wordsAt } from './survey'
 
@@ -63,13 +63,14 @@ export function fitTogether(
  * @throws Refusal `UPDATE_NEEDED`
  */
 export function orderMoves(
-  { terminalId, clock }: Uses<'terminalId' | 'clock'>,
+  { terminalId, clock, replica }: Uses<'terminalId' | 'clock' | 'replica'>,
   by: Actor,
   move: { eventId: string; to: Arrangement; newSeats: ReadonlyMap<string, Slot> },
   orders: readonly OrderRecord[],
 ): OrderMove[] {
   const { eventId, to, newSeats } = move
-  return orders.flatMap(({ kv, order }) => {
+  return orders.flatMap(({ kv, order: stored }) => {
+    const order = readyForStep(replica.state, stored)
     const changes = keptLines(order).flatMap((line): Reseating[] => {
       if (line.eventId !== eventId) return []
       const newSeat = newSeats.get(slotKey(line))
@@ -78,34 +79,29 @@ export function orderMoves(
       return [{ from: line, to: { ...slotOf(newSeat ?? line), ...words } }]
     })
     if (changes.length === 0) return []
+    requireEditable({ kv })
     const operationId = newId()
     const action = 'seats-moved'
     const step = { operationId, action, at: instantOf(clock), by: by.username, terminalId }
     const moved = withSeatsMoved(order, operationId, changes)
-    const claims = claimsOf(moved)
-    const writes = claimWrites(claimsOf(order), claims)
     const write = (record: number) => {
       const steps = [...(order.steps ?? []), { ...step, record }]
       const operations = [...order.operations, operationId]
-      return putOrder({ ...moved, operations, steps }, kv)
+      return writeOrder(order, { ...moved, operations, steps })
     }
     const detail = { number: order.number, operationId, eventId, tickets: changes.length }
-    const asStored = write(1)
-    const written = weightOf([asStored, ...writes])
-    const whole = weightOf([asStored, ...[...claims].map(([key, text]) => put(key, text))])
+    const writes = write(1)
+    const written = weightOf(writes)
+    const whole = weightOf([
+      ...writes.slice(0, 1),
+      ...[...claimsOf(moved)].map(([key, text]) => put(key, text)),
+    ])
     return {
       compare: unchanged(kv.key, kv.modRevision),
       entry: { actor: by.username, subject: kv.key, action, detail },
-      ops: record => [write(record), ...writes],
+      ops: write,
       weight: { ops: written.ops + 1, bytes: written.bytes + bytesBeside.record },
       staysWritable: whole.bytes <= atMost.orderWithClaims,
     }
   })
-}
-
-function claimWrites(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): Op[] {
-  return [
-    ...[...after].flatMap(([key, text]) => (before.has(key) ? [] : [put(key, text)])),
-    ...[...before.keys()].flatMap(key => (after.has(key) ? [] : [remove(key)])),
-  ]
 }

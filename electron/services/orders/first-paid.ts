@@ -1,4 +1,5 @@
 import { amountOf } from '#shared/drawers/figures'
+import { withEntries } from '#shared/orders/entries/index'
 import type { Order, Payment } from '#shared/orders/order'
 import { referenceOf } from '#shared/orders/shop-money'
 import type { Connection } from '../../cluster/etcd/model'
@@ -7,13 +8,14 @@ import { orderIn, orderKey } from './read'
 
 /**
  * Returns the order with the customer's original payments. A rebooked order is paid for with a gift card that only
- * transfers the money, so that card is replaced by the earlier order's payments. Never store the result.
+ * transfers the money, so that card is replaced by the earlier order's payments. They take the card payment's id, which
+ * the entries refer to. Never store the result.
  */
 export async function asFirstPaid(connection: Connection, order: Order): Promise<Order> {
   const payments = await Promise.all(
     order.payments.map(payment => paymentsBehind(connection, order, payment)),
   )
-  return { ...order, payments: payments.flat() }
+  return { ...withEntries(order), payments: payments.flat() }
 }
 
 async function paymentsBehind(connection: Connection, order: Order, payment: Payment): Promise<Payment[]> {
@@ -28,18 +30,19 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
       dueBy ? { method: cameBefore ? 'before' : dueBy, amountMinor } : [],
     )
   const spent = order.payments.filter(isOfCard)
-  let leftMinor = amountOf(spent) - amountOf(order.refunds.filter(isOfCard))
   // A card that has paid for more than the transferred amount has become an ordinary gift card.
-  if (leftMinor > amountOf(carried)) return [payment]
-  // The card's first payment represents all its payments.
-  if (payment !== spent[0]) return []
+  if (amountOf(spent) - amountOf(order.refunds.filter(isOfCard)) > amountOf(carried)) return [payment]
   const { payments } = await asFirstPaid(connection, earlier)
-  return carried.map(({ method, amountMinor: atMostMinor }) => {
-    const amountMinor = Math.max(0, Math.min(leftMinor, atMostMinor))
+  let skipMinor = amountOf(spent.slice(0, spent.indexOf(payment)))
+  let leftMinor = payment.amountMinor
+  return carried.flatMap(({ method, amountMinor: carriedMinor }, n) => {
+    const atMostMinor = n === carried.length - 1 ? leftMinor : Math.max(0, carriedMinor - skipMinor)
+    const amountMinor = Math.min(leftMinor, atMostMinor)
+    skipMinor = Math.max(0, skipMinor - carriedMinor)
     leftMinor -= amountMinor
     const first = payments.find(payment => payment.method === method && payment.status === 'captured')
     const made = first ? { ...first, reference: referenceOf(earlier, first) } : payment
-    return { ...made, method, amountMinor }
+    return amountMinor > 0 ? { ...made, paymentId: payment.paymentId, method, amountMinor } : []
   })
 }
 

@@ -18,12 +18,13 @@ export {
   orderIn,
   orderKey,
   outcomeOf,
-  putOrder,
   readOrder,
   readOrders,
+  requireEditable,
 } from './read'
 export type { Orders } from './service'
 export { recordThatGave, trailEnds } from './trail'
+export { derivedWrites, readyForStep, storesEntries, writeOrder, writeTombstone } from './write-order'
 
 /** The contract's `orders` domain is served by the selling service, because that service changes orders. */
 export const ordersCapability = capability({

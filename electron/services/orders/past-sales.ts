@@ -3,8 +3,9 @@ import type { Posting } from '#shared/drawers/posting'
 import { numberText } from '#shared/orders/numbers'
 import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
 import type { BulkEntry } from '../../cluster/etcd/bulk'
-import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../data/keyspace'
+import { keyspace, type Sequences } from '../../data/keyspace'
 import { auditPart, chainHash, chainStart, numbersOf } from '../../data/keyspace/audit-chain'
+import { writeOrder } from './write-order'
 
 /** A till's sequences and audit chain, built up as if sale by sale. */
 export interface TillAuditChain {
@@ -107,12 +108,6 @@ export function saleEntries(books: TillAuditChain, sale: PastSale): BulkEntry[] 
   ]
 }
 
-/** The entries for an order in its current state, its claims and its buyer index. */
-export const orderEntries = (order: Order): BulkEntry[] => [
-  { key: keyspace.order.key(order.orderId), value: keyspace.order.encode(order) },
-  ...entries(claimsOf(order)),
-  ...entries(purchasesOf(order)),
-]
-
-const entries = (texts: ReadonlyMap<string, string>): BulkEntry[] =>
-  [...texts].map(([key, value]) => ({ key, value }))
+/** The keys and values of a new order, its claims and its indexes. */
+export const orderEntries = (order: Order): BulkEntry[] =>
+  writeOrder(undefined, order).flatMap(op => (op.op === 'put' ? { key: op.key, value: op.value } : []))

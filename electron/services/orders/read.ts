@@ -1,7 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
-import type { Connection, KeyValue, Op } from '../../cluster/etcd/model'
-import { put } from '../../cluster/etcd/txn'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 
 /*
@@ -89,8 +88,7 @@ export function isOfLaterRelease({ kv }: OrderRecord): boolean {
   return decoded.ok && decoded.readOnly
 }
 
-/** @param before the record that `order` replaces @throws Refusal `UPDATE_NEEDED` if a later release wrote `before` */
-export function putOrder(order: Order, before?: KeyValue): Op {
-  if (before) keyspace.order.edit(before)
-  return put(orderKey(order.orderId), keyspace.order.encode(order))
+/** @throws Refusal `UPDATE_NEEDED` if a later release wrote the order */
+export function requireEditable({ kv }: Pick<OrderRecord, 'kv'>): void {
+  keyspace.order.edit(kv)
 }

@@ -1,4 +1,5 @@
 import { isListed } from '#shared/events/event'
+import { withEntries } from '#shared/orders/entries/index'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
@@ -32,7 +33,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
     ])
     const buyer = order.buyer === undefined ? undefined : names.get(order.buyer)
     return {
-      order: withEventsNow(replica.state, order),
+      order: withEventsNow(replica.state, withEntries(order)),
       ...(buyer && { buyer }),
       people: Object.fromEntries(
         [...peopleIn(order), ...said.flatMap(record => approverIn(record?.detail))].flatMap(username => {

@@ -13,7 +13,7 @@ import { keepTime } from './time/expiry'
 
 export { giftsSpent } from './changes/gifts'
 export { placeOf } from './changes/refunds'
-export { merged, opsOf } from './changes/step-plan'
+export { merged } from './changes/step-plan'
 export type { CollectionTender } from './changes/tenders'
 export type { DoneStep } from './done-step'
 export { doneIn, journalName } from './journal'

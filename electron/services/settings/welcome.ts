@@ -1,6 +1,6 @@
 import type { Welcome } from '#shared/base/system-contract'
 import { cardDeviceOf } from '#shared/cards/card-device'
-import { formatVersions, releaseFormatVersion } from '../../data/keyspace'
+import { formatVersions } from '../../data/keyspace'
 import { settingOf, venueCharges, venueOf } from '../../data/replica'
 import { cliCommand } from '../../platform/installation'
 import { reaches } from '../../terminal/format-version'
@@ -29,7 +29,7 @@ export function welcomeOf({
       currency: settingOf(state, 'venue')?.currency ?? 'EUR',
       articles: settingOf(state, 'articles')?.articles ?? [],
     },
-    isSwitchedOn: reaches(state, releaseFormatVersion),
+    awaitedFormats: (['changes', 'entries'] as const).filter(name => !reaches(state, formatVersions[name])),
     cardDevice: cardDeviceOf(state.terminals.get(terminalId)),
     empty: state.staff.size === 0,
     demoUsers: (demo?.users ?? []).flatMap(({ username, password }) => {

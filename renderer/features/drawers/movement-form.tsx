@@ -22,7 +22,7 @@ import { nobody } from '#shared/users/approvals'
 import { pin } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
-import { useTerminal } from '../../stores/terminal'
+import { useIsEnabled } from '../../stores/terminal'
 import { createTryIds } from '../../stores/try-ids'
 import { terminal } from '../../transport'
 import { ApprovalFields } from '../../ui/approval-fields'
@@ -68,7 +68,7 @@ export function MovementForm(props: MovementProps) {
   const currency = props.currency ?? shift?.currency ?? venue.currency
   const { witnessFromMinor } = venue.rules
   const { username: own, role } = useUser() ?? {}
-  const isSwitchedOn = useTerminal(state => state.welcome?.isSwitchedOn)
+  const isSwitchedOn = useIsEnabled('changes')
   const { answer: approvers = [] } = useAnswer(() => terminal.approvals.approvers(), '')
   const witnesses = approvers.filter(({ username }) => username !== own)
   const minorOf = (amount: string) => typedMinor(amount.trim(), currency) ?? 0

@@ -5,7 +5,7 @@ import { type VenueSettings, venueSettings } from '#shared/settings/contract'
 import { mayCall } from '#shared/users/roles'
 import { inOrder, useEvents } from '../../stores/events'
 import { useUser } from '../../stores/session'
-import { useTerminal } from '../../stores/terminal'
+import { useIsEnabled } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { CurrencySelect } from '../../ui/currency-select'
@@ -55,7 +55,7 @@ export function VenueCard({
     onSaved(await terminal.settings.setVenue({ wanted, ...(exists && { seen: before }) }))
     forget()
   })
-  const takesPostcode = useTerminal(({ welcome }) => welcome?.isSwitchedOn !== false)
+  const takesPostcode = useIsEnabled('changes')
   // A new venue's currency is derived from its time zone until the user chooses one.
   const [isCurrencyChosen, setCurrencyChosen] = useState(false)
   const zone = draft.timeZone === seen.timeZone ? seen.timeZone : typedTimeZone(draft.timeZone)

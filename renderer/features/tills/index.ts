@@ -1,5 +1,5 @@
 import type { Feature } from '../../declared/feature'
-import { useTerminal } from '../../stores/terminal'
+import { useIsEnabled } from '../../stores/terminal'
 import { loadedLater } from '../../ui/loaded-later'
 import { setupPath } from '../../ui/paths'
 
@@ -28,7 +28,7 @@ export const feature: Feature = {
       slot: 'strips',
       place: 40,
       needs: 'admin',
-      useIsShown: () => useTerminal(({ welcome }) => welcome?.isSwitchedOn === false),
+      useIsShown: () => !useIsEnabled(),
       Component: loadedLater('SwitchOnBanner', () => import('./switch-on-banner')),
     },
   ],

@@ -3,7 +3,7 @@ import type { InvitationsState } from '#shared/tills/invitations-contract'
 import type { UpdatesState } from '#shared/tills/updates-contract'
 import { useComputers } from '../../stores/computers'
 import { useInvitations, useUpdates } from '../../stores/shown-states'
-import { useTerminal, useTimeZone } from '../../stores/terminal'
+import { useIsEnabled, useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -129,7 +129,7 @@ function FormatVersionCard({ state: { level, tills } }: { state: InvitationsStat
   const { house: venue, release, olderTills } = level
   const stopped = tills.filter(till => !till.running).map(till => till.terminalId ?? till.computer)
   const mayRise = venue < release && olderTills.length === 0
-  const isSwitchedOn = useTerminal(({ welcome }) => welcome?.isSwitchedOn)
+  const isSwitchedOn = useIsEnabled()
   if (isSwitchedOn && venue <= release && !isAsking) return null
   return (
     <Card title={text.level.title}>

@@ -1,7 +1,5 @@
-import { goodsFlowsOf, ticketPartOf } from '#shared/codes/goods'
-import { depositFlowsOf } from '#shared/orders/deposits'
+import { depositFlowsOf, goodsDebtsOf, goodsFlowsOf } from '#shared/orders/flows'
 import type { Order } from '#shared/orders/order'
-import { debtsOf } from '#shared/orders/ticket-flows'
 import type { DepositRow, GoodsRow } from '../schema/books'
 import { countedStepOf, type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 
@@ -30,14 +28,7 @@ export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
 const cancelledEventOf = ({ steps = [], lines, cancelled = [] }: Order): string | undefined =>
   (steps.some(({ action }) => action === 'reservation-cancelled') ? lines : cancelled)[0]?.eventId
 
-function debtsForGoods(order: Order) {
-  if (!order.goods) return []
-  return ticketPartOf(order).refunds.flatMap(forTickets => {
-    const whole = order.refunds.find(({ refundId }) => refundId === forTickets.refundId) ?? forTickets
-    const forGoods = { ...whole, amountMinor: whole.amountMinor - forTickets.amountMinor }
-    return debtsOf(order, forGoods).map(debt => ({ ...debt, heldMinor: 0 }))
-  })
-}
+const debtsForGoods = (order: Order) => goodsDebtsOf(order).map(debt => ({ ...debt, heldMinor: 0 }))
 
 function occasionOf(
   order: Order,

@@ -1,10 +1,11 @@
 import { isManualTicketInUse } from '#shared/cancelling/called-off'
 import { asListed } from '#shared/orders/elsewhere'
+import { withEntries } from '#shared/orders/entries/index'
+import { flowsOf, type TicketFlow } from '#shared/orders/flows'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
 import { rateOn } from '#shared/orders/taxes'
-import { flowsOf, type TicketFlow } from '#shared/orders/ticket-flows'
 import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
 import {
@@ -57,7 +58,8 @@ export const rowsByTable = (facts: OrderFacts) => names.map(name => [orderTables
  * creates millions of these rows, so they are written out field by field. Assembling them from parts takes ten times as
  * long.
  */
-export function factsOf(order: Order, momentOf: MomentOf): OrderFacts {
+export function factsOf(stored: Order, momentOf: MomentOf): OrderFacts {
+  const order = withEntries(stored)
   const isRevenue = countsAsRevenue(order)
   const kept = keptLines(order)
   return {

@@ -1,7 +1,7 @@
 import { isAction } from '#shared/contract/actions'
+import { payingStep } from '#shared/orders/flows'
 import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared/orders/order'
 import { countsAsRevenue } from '#shared/orders/order-states'
-import { payingStep } from '#shared/orders/ticket-flows'
 import type { PaymentRow } from '../schema/tables'
 import { causeOf, type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
 
@@ -12,10 +12,7 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
   return [
     ...taken.map(payment => takenRow(order, payment, momentOf)),
     ...returned.map(refund => {
-      const step = stepOf(
-        order,
-        (refund.dueSince && payingStep(order.steps, refund.at)) || refund.operationId,
-      )
+      const step = stepOf(order, payingStep(order, refund))
       return rowOf(
         order,
         refund,

@@ -72,7 +72,7 @@ it('posts donations to their own account, without tax or fee, and never as ticke
 it('accepts no donations until all tills support them', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   await enrolOlderTill(venue.keys)
-  await expect.poll(async () => (await venue.cashier.system.welcome()).isSwitchedOn).toBe(false)
+  await expect.poll(async () => (await venue.cashier.system.welcome()).awaitedFormats).toContain('changes')
   await expect(venue.cashier.selling.sellGoods(alone(5_00))).rejects.toMatchObject({
     code: 'HOUSE_NOT_RAISED',
   })

@@ -2,12 +2,12 @@ import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { Connection, KeyValue } from '../../../cluster/etcd/model'
 import { readKeys } from '../../../cluster/etcd/read-keys'
-import { absent, put, remove, unchanged } from '../../../cluster/etcd/txn'
-import { claimKey, claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
+import { absent, remove, unchanged } from '../../../cluster/etcd/txn'
+import { claimKey, claimsOf, keyspace } from '../../../data/keyspace'
 import { placeAt, type ReplicaState, rivalsOf } from '../../../data/replica'
 import type { Uses } from '../../../terminal/uses'
-import { readOrders } from '../../orders'
-import { merged, opsOf } from '../../selling'
+import { derivedWrites, readOrders } from '../../orders'
+import { merged } from '../../selling'
 import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
@@ -41,9 +41,7 @@ export async function placesAgain(
       .map(line => line.placeLabel)
     throw obstacle('taken', { places, orders: await ownersOf(connection, [...taken.values()]) })
   }
-  const writes = before
-    ? opsOf(before, after)
-    : [...claims, ...purchasesOf(after)].map(([key, text]) => put(key, text))
+  const writes = derivedWrites(before, after)
   return {
     compare: [...others.map(absent), ...types],
     success: merged([...writes, ...kept.map(key => remove(key))]),

@@ -1,10 +1,9 @@
-import { goodsFlowsOf } from '#shared/codes/goods'
 import { amountOf } from '#shared/drawers/figures'
 import { feesByName, feesOf } from '#shared/orders/fees'
-import type { Order, Refund } from '#shared/orders/order'
+import { flowsOf, goodsFlowsOf, takenIn } from '#shared/orders/flows'
+import type { Order } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
 import { taxOn } from '#shared/orders/taxes'
-import { flowsOf, takenIn } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { type BillDocument, common, uncountedItemsOf } from './bill'
 import type { DocumentVenue } from './venue'
@@ -25,7 +24,7 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
   const steps = new Set<string | undefined>(
     given.flatMap(refund => (refund.receipt === last.receipt ? refund.operationId : [])),
   )
-  const isOfSteps = ({ operationId }: Partial<Pick<Refund, 'operationId'>>) => steps.has(operationId)
+  const isOfSteps = ({ operationId }: { operationId?: string | undefined }) => steps.has(operationId)
   const refunds = order.refunds.filter(isOfSteps)
   const flows = flowsOf(order).filter(isOfSteps)
   const lines = flows.flatMap(({ kind, line, quantity }) => (kind === 'refund' && quantity < 0 ? line : []))

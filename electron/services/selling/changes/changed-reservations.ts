@@ -11,6 +11,7 @@ import {
 import { coded } from '#shared/languages/coded'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, withLinesInstead } from '#shared/orders/order-rules'
+import { succeeding } from '#shared/orders/ticket-id'
 import { besideCards, seasonTicketsIn } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor } from '#shared/seasons/retyped'
 import { largestGroup } from '#shared/selling/group'
@@ -57,7 +58,7 @@ export function changeReservationPlan(
     )
     const changed: Order = {
       ...order,
-      ...withLinesInstead(order, gone, [...retyped, ...added]),
+      ...withLinesInstead(order, gone, succeeding(order, gone.slice(without.length), [...retyped, ...added])),
     }
     const { lines, totalMinor, currency } = changed
     if (lines.length === 0) throw new Refusal('NO_TICKET_LEFT', {})

@@ -1,7 +1,6 @@
-import { isDueToCard } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
-import { dueFor } from '#shared/orders/way-back'
+import { dueFor, isDueToCard } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { AgoMs } from '../../settings'
 import { requireStatus } from './refunds'

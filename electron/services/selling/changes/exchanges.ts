@@ -1,23 +1,24 @@
 import { Refusal } from '#shared/contract/refusals'
-import { listedOrder } from '#shared/door/listed-order'
 import { requirePricesMet, withSharesOf } from '#shared/events/price-terms'
 import { coded } from '#shared/languages/coded'
 import { placeNow } from '#shared/moves/moved-tickets'
+import { withEntries, withTicketIds } from '#shared/orders/entries/index'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
+import { doorIdOf, inPairs, succeeding } from '#shared/orders/ticket-id'
 import { waysBack } from '#shared/orders/way-back'
 import { besideCards } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/etcd/model'
-import { put, remove } from '../../../cluster/etcd/txn'
+import { remove } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import { asFirstPaid } from '../../orders'
+import { asFirstPaid, writeOrder } from '../../orders'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
 import { giftsSpent } from './gifts'
 import { creditOf, placeOf, refundsOf, requireKept, requireLeft, requireStatus } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
-import { isDone, type Other, opsOf, orderKey, type PlanStep } from './step-plan'
+import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
 import { type CollectionTender, paymentsOf, type RefundMethod, requirePaid } from './tenders'
 
 /**
@@ -50,13 +51,15 @@ export function exchangePlan(
     requireStatus(order, 'sold')
     if (basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
     // The performance may have moved to another seating plan while the difference was being charged to the card.
-    const given = requireKept(
+    const returned = requireKept(
       order,
       from.map(place => placeNow(order, place)),
     )
     const kept = keptLines(order)
-    const staying = kept.filter(line => !given.some(one => isSamePlace(one, line)))
-    const taken = besideCards(staying, withSharesOf(given, basket.stored.lines))
+    const staying = kept.filter(line => !returned.includes(line))
+    const pairs = inPairs(returned, besideCards(staying, withSharesOf(returned, basket.stored.lines)))
+    const given = pairs.from
+    const taken = succeeding(order, given, pairs.to)
     requirePricesMet([...staying, ...taken], kept)
     const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
     if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
@@ -82,7 +85,7 @@ export function exchangePlan(
         ? []
         : to
           ? [{ to, amountMinor: backMinor }]
-          : waysBack(await asFirstPaid(connection, order), backMinor)
+          : waysBack(await asFirstPaid(connection, order), backMinor, { lines: given, isExchange: true })
     next.refunds = [...order.refunds, ...refundsOf(back, [], { by, numbers })]
     return {
       order: next,
@@ -123,9 +126,10 @@ export function swapPlan(
   return async (order, { mark }) => {
     requireStatus(order, 'sold')
     const kv = await connection.get(orderKey(other.orderId))
-    const second = kv && keyspace.order.edit(kv)
-    if (!kv || !second || second.status === 'abandoned' || second.orderId === order.orderId)
+    const stored = kv && keyspace.order.edit(kv)
+    if (!kv || !stored || stored.status === 'abandoned' || stored.orderId === order.orderId)
       throw new Refusal('NOT_FOUND', { what: 'order', id: other.orderId })
+    const second = order.entries ? withEntries(stored) : stored
     requireStatus(second, 'sold')
     const [mine] = requireKept(order, [place])
     const [theirs] = requireKept(second, [other.place])
@@ -144,7 +148,7 @@ export function swapPlan(
         {
           key: kv.key,
           modRevision: kv.modRevision,
-          ops: [put(kv.key, keyspace.order.encode(secondAfter)), ...opsOf(second, secondAfter)],
+          ops: writeOrder(second, secondAfter),
         },
       ],
     }
@@ -156,7 +160,7 @@ function withPlaceOf(order: Order, mine: TicketLine, theirs: TicketLine): Order 
   const { areaId, slot, areaName, placeLabel, seatKind, door, viewNote } = theirs
   const seat = { areaId, slot, areaName, placeLabel, seatKind, door, viewNote }
   const at = order.lines.findLastIndex(line => isSamePlace(line, mine))
-  const ticketId = listedOrder(order, undefined).tickets[at]?.ticketId
+  const ticketId = doorIdOf(withTicketIds(order).lines[at] ?? mine)
   const moved = withHigherIssue(order, { ...mine, ...seat, ticketId })
   // If the order returned this place earlier, the later of its two lines is the valid one.
   const lines = order.lines.some(line => isSamePlace(line, theirs))

@@ -5,7 +5,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
-import { throughAgency, wayBack, waysBack } from '#shared/orders/way-back'
+import { wayBack, waysBack, waysOwed } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/etcd/model'
 import { asFirstPaid } from '../../orders'
 import type { AgoMs } from '../../settings'
@@ -88,12 +88,13 @@ export function refundPlan(
     const goods = requireGoods(order, step.goods ?? [])
     requireLeft(order, step.amountMinor, refundableMinor(order, lines))
     const amountMinor = step.amountMinor + goodsMinor(goods)
+    const returned = { lines, goods: step.goods }
     const back =
-      to?.method === 'agency'
-        ? throughAgency(order, amountMinor, lines)
+      to?.method === 'agency' && withAgencyMinor(order) > 0
+        ? waysOwed(order, amountMinor, returned)
         : to
           ? [{ to, amountMinor }]
-          : waysBack(await asFirstPaid(connection, order), amountMinor)
+          : waysBack(await asFirstPaid(connection, order), amountMinor, returned)
     const refunds = [...order.refunds, ...refundsOf(back, lines, { by, reason, numbers })]
     const method = back.length === 1 && { method: back[0]?.to.method }
     return {

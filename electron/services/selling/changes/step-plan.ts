@@ -3,10 +3,9 @@ import type { Refusal } from '#shared/contract/refusals'
 import type { Order, OrderStep, Payment } from '#shared/orders/order'
 import type { StepName } from '#shared/users/approvals'
 import type { KeyValue, Op } from '../../../cluster/etcd/model'
-import { put, remove } from '../../../cluster/etcd/txn'
-import { claimsOf, keyspace, purchasesOf } from '../../../data/keyspace'
+import { keyspace } from '../../../data/keyspace'
 
-/** The result of a step on an order. The claims and the buyer's index are derived from the order by `opsOf`. */
+/** The result of a step on an order. Its entries, claims and indexes are derived from the order. */
 export type StepPlan = AuditAction<StepName & OrderActionName> & {
   order: Order
   /** Whether it is too late to perform the step without approval. */
@@ -46,21 +45,6 @@ export interface StepNumbers {
 
 /** Plans a step from the current order. @throws Refusal if the step is not allowed */
 export type PlanStep = (order: Order, numbers: StepNumbers) => StepPlan | Promise<StepPlan>
-
-/** The writes for the claims and purchases that differ between `before` and `after`. Excludes the order's own key. */
-export function opsOf(before: Order, after: Order): Op[] {
-  return [
-    ...difference(claimsOf(before), claimsOf(after)),
-    ...difference(purchasesOf(before), purchasesOf(after)),
-  ]
-}
-
-function difference(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): Op[] {
-  const ops: Op[] = []
-  for (const [key, text] of after) if (before.get(key) !== text) ops.push(put(key, text))
-  for (const key of before.keys()) if (!after.has(key)) ops.push(remove(key))
-  return ops
-}
 
 /** Deduplicates writes by key. If one order releases a place that another takes, only the new owner's claim is written. */
 export function merged(ops: readonly Op[]): Op[] {

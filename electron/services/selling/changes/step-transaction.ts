@@ -2,6 +2,7 @@ import type { AuditAction } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
 import { tillElsewhere } from '#shared/orders/elsewhere'
+import { withStepBooked } from '#shared/orders/entries/index'
 import { numberText } from '#shared/orders/numbers'
 import type { Order, Payment, StepId } from '#shared/orders/order'
 import { withCashRounded } from '#shared/selling/cash'
@@ -14,21 +15,14 @@ import { instantOf } from '../../../platform/clock'
 import type { AuditLogEntry, SequencesSnapshot } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 import { dayAt, venueToday } from '../../../terminal/venue-day'
+import { readyForStep, writeOrder } from '../../orders'
 import { summaryOfStep } from '../journal/sale-summaries'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { requireAgencyHas } from './refunds'
 import { giftsChanged } from './sold-gifts'
-import {
-  merged,
-  type Other,
-  opsOf,
-  orderKey,
-  type PlanStep,
-  type StepNumbers,
-  type StepPlan,
-} from './step-plan'
+import { merged, type Other, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
 import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
@@ -44,10 +38,11 @@ export async function planned(
   options: Planning,
   by: Approved,
   { operationId }: StepId,
-  before: LoadedOrder,
+  stored: LoadedOrder,
   latest: SequencesSnapshot,
   plan: PlanStep,
 ) {
+  const before = { ...stored, order: readyForStep(options.replica.state, stored.order) }
   const { clock, terminalId, connection } = options
   const at = instantOf(clock)
   let sequences = latest.sequences
@@ -81,7 +76,7 @@ export async function planned(
   const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
   const { order, posting, ...booked } = posted(options, sequences, {
     ...change,
-    after: { ...change.after, steps },
+    after: withStepBooked({ ...change.after, steps }),
     shift,
     corrects: step.corrects,
     hasReceipt: sequences !== latest.sequences,
@@ -166,12 +161,7 @@ function txnOf(
       unchanged(auditLog.key, latest.modRevision),
       ...others.map(other => unchanged(other.key, other.modRevision)),
     ],
-    success: merged([
-      put(key, keyspace.order.encode(order)),
-      ...opsOf(before.order, order),
-      ...others.flatMap(other => other.ops),
-      ...ops,
-    ]),
+    success: merged([...writeOrder(before.order, order), ...others.flatMap(other => other.ops), ...ops]),
     failure: [get(key), get(auditLog.key), ...others.map(other => get(other.key))],
   })
   return { txn, sequences }

@@ -19,7 +19,7 @@ export async function dueBack(
   lines: readonly Place[] = [],
 ): Promise<{ refunds: Refund[]; others: Other[] }> {
   const { operationId, at } = numbers
-  const parts = waysOwed(order, dueMinor, lines)
+  const parts = waysOwed(order, dueMinor, { lines })
   const refunds = parts.map(
     ({ to, amountMinor, cameBefore }, n): Refund => ({
       refundId: `${operationId}.${n + 1}`,

@@ -214,7 +214,7 @@ it('keeps the vouchers, buyer and language of a parked basket', async () => {
   })
 })
 
-it('sells no goods alongside an older till until the format version is raised, and stores plain orders in the old format', async () => {
+it('sells no goods alongside an older till until the format version is raised', async () => {
   await using venue = await startGoodsVenue({ isRaised: false })
   const { manager: page } = venue
   await enrolOlderTill(venue.keys)
@@ -224,7 +224,7 @@ it('sells no goods alongside an older till until the format version is raised, a
   await expect.poll(async () => (await page.system.welcome()).goods?.isRaised).toBe(true)
   const orders = [await sellFor(page, 'cash'), await sell(page, [aGift('G1', 5_00)])]
   const stored = await Promise.all(orders.map(({ orderId }) => venue.keys.get(keyspace.order.key(orderId))))
-  expect(stored.map(kv => versionOf(kv?.value ?? ''))).toEqual([1, 4])
+  expect(stored.map(kv => versionOf(kv?.value ?? ''))).toEqual([6, 6])
 })
 
 it('leaves today’s cash alone when yesterday’s card sale is refunded today', async () => {

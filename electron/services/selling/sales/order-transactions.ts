@@ -1,4 +1,5 @@
 import { withPartyShares } from '#shared/events/price-terms'
+import { withStepBooked } from '#shared/orders/entries/index'
 import type { Invoice } from '#shared/orders/invoice'
 import { numberText } from '#shared/orders/numbers'
 import type { Order, TicketLine } from '#shared/orders/order'
@@ -7,9 +8,10 @@ import { withCashRounded } from '#shared/selling/cash'
 import { type Charges, charged } from '#shared/selling/charges'
 import type { Collector } from '#shared/selling/collector'
 import type { Op, Txn, TxnResult } from '../../../cluster/etcd/model'
-import { absent, get, packed, put, remove, unchanged } from '../../../cluster/etcd/txn'
-import { claimsOf, keyspace, purchasesOf, type Sequences } from '../../../data/keyspace'
+import { absent, get, packed, remove, unchanged } from '../../../cluster/etcd/txn'
+import { keyspace, type Sequences } from '../../../data/keyspace'
 import type { AuditLog, SequencesSnapshot } from '../../../terminal/audit-log'
+import { storesEntries, writeOrder, writeTombstone } from '../../orders'
 import { onSale, ticketTypeKey } from '../baskets/transactions'
 import { withAsked } from '../changes/asked-cards'
 import type { Other } from '../changes/step-plan'
@@ -167,7 +169,8 @@ function saleOps(
 ): { order: Order; sequences: Sequences; ops: Op[] } {
   const made = numbered(sale, latest.sequences)
   const shift = shiftFor(options, made.sequences, { after: made.order })
-  const after = { ...made.order, ...(shift && { shift }) }
+  const entries = storesEntries(options.replica.state) && { entries: [] }
+  const after = withStepBooked({ ...made.order, ...entries, ...(shift && { shift }) })
   const hasReceipt = after.status === 'sold'
   const { order, sequences: moved, posting } = posted(options, made.sequences, { after, shift, hasReceipt })
   const key = keyspace.order.key(sale.orderId)
@@ -178,9 +181,8 @@ function saleOps(
     subject: key,
     detail: { ...saleDetail(order), ...(sale.approvedBy && { approvedBy: sale.approvedBy }) },
   })
-  const texts = [...claimsOf(order), ...purchasesOf(order)].map(([place, text]) => put(place, text))
   const others = sale.others.flatMap(other => other.ops)
-  return { order, sequences, ops: [...texts, put(key, keyspace.order.encode(order)), ...others, ...ops] }
+  return { order, sequences, ops: [...writeOrder(undefined, order), ...others, ...ops] }
 }
 
 /** A transaction that creates an order. */
@@ -268,7 +270,7 @@ export function tombstoneTxn(orderId: string, terminalId: string, at: string): T
   const key = keyspace.order.key(orderId)
   return {
     compare: [absent(key)],
-    success: [put(key, keyspace.order.encode({ orderId, status: 'abandoned', terminalId, at }))],
+    success: [writeTombstone(orderId, terminalId, at)],
     failure: [get(key)],
   }
 }

@@ -2,9 +2,6 @@ import { isOfParty } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Op } from '../../../cluster/etcd/model'
-import { put, remove } from '../../../cluster/etcd/txn'
-import { keyspace, oldCodePrefix } from '../../../data/keyspace'
 
 /** A party's shared barcode stays with the members who have yet to pay. The others get the venue's own tickets. */
 function withPartyCodesKept(
@@ -28,12 +25,11 @@ function withPartyCodesKept(
 
 /** When an imported reservation is split, each old barcode follows its ticket. The old order number matches both parts. */
 export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
-  { orderId, elsewhere }: Order,
+  { elsewhere }: Order,
   stays: Order,
   goes: Goes,
-  newOrderId: string,
-): { stays: Order; goes: Goes & Pick<Order, 'elsewhere'>; reindexed: Op[] } {
-  if (!elsewhere) return { stays, goes, reindexed: [] }
+): { stays: Order; goes: Goes & Pick<Order, 'elsewhere'> } {
+  if (!elsewhere) return { stays, goes }
   const isGoing = (ticket: OldTicket) =>
     !ticket.isCancelled && goes.lines.some(line => isSamePlace(line, ticket))
   const all = withPartyCodesKept(elsewhere.tickets, isGoing)
@@ -42,22 +38,11 @@ export function withOldCodes<Goes extends Pick<Order, 'lines'>>(
   const tickets = all.map(ticket =>
     going.includes(ticket) ? { ...ticket, code: undefined, isSplitOff: true } : ticket,
   )
-  const prefixesOf = (those: typeof tickets) =>
-    new Set(
-      [elsewhere.number, ...those.map(ticket => ticket.code)].flatMap(text =>
-        text ? oldCodePrefix(text) : [],
-      ),
-    )
-  const [prefixes, left] = [prefixesOf(going), prefixesOf(tickets)]
   return {
     stays: { ...stays, elsewhere: { ...elsewhere, tickets } },
     goes: {
       ...goes,
       elsewhere: { number: elsewhere.number, tickets: going.map(({ formerCodes: _, ...own }) => own) },
     },
-    reindexed: [...prefixes].flatMap(prefix => [
-      put(prefix + newOrderId, keyspace.oldCode.encode({})),
-      ...(left.has(prefix) ? [] : [remove(prefix + orderId)]),
-    ]),
   }
 }

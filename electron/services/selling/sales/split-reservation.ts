@@ -4,13 +4,12 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets } from '#shared/seasons/card'
-import { put } from '../../../cluster/etcd/txn'
 import { claimsOf, keyspace } from '../../../data/keyspace'
 import { type ReplicaState, venueCharges } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
+import { readyForStep, writeOrder } from '../../orders'
 import { requireNoInvoice } from '../changes/invoices'
 import { requireKept, requireStatus } from '../changes/refunds'
-import { opsOf } from '../changes/step-plan'
 import { summaryOfSale } from '../journal/sale-summaries'
 import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
@@ -31,16 +30,17 @@ export function splitReservation(
   const { connection, replica, terminalId, clock } = options
   const read = async () => {
     const kv = await connection.get(keyspace.order.key(orderId))
-    const whole = kv && keyspace.order.edit(kv)
-    if (!kv || !whole || whole.status === 'abandoned')
+    const stored = kv && keyspace.order.edit(kv)
+    if (!kv || !stored || stored.status === 'abandoned')
       throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
+    const whole = readyForStep(replica.state, stored)
     return { kv, whole, ...partsOf(whole, places) }
   }
   const make = async () => {
     let parts = await read()
     return orders.make(newOrderId, () => {
       const { kv, whole } = parts
-      const { stays, goes, reindexed } = withOldCodes(whole, parts.stays, parts.goes, newOrderId)
+      const { stays, goes } = withOldCodes(whole, parts.stays, parts.goes)
       const { number: splitFrom, note, customerName, customerPhone } = whole
       const { lines, fees, taxes, totalMinor } = goes
       const until = keptUntil(replica.state, whole, lines, clock.now())
@@ -74,7 +74,7 @@ export function splitReservation(
           }
           // The new order rewrites these claims.
           const taken = claimsOf({ ...whole, lines })
-          const changed = opsOf(whole, after).filter(op => op.op !== 'delete' || !taken.has(op.key))
+          const changed = writeOrder(whole, after).filter(op => op.op !== 'delete' || !taken.has(op.key))
           const sale: SaleDetails = {
             orderId: newOrderId,
             terminalId,
@@ -90,13 +90,7 @@ export function splitReservation(
             charges: venueCharges(replica.state),
             // The voucher was used only once, and that use stays with the old reservation.
             discounts: goes.discounts.map(({ code: _counted, ...discount }) => discount),
-            others: [
-              {
-                key: kv.key,
-                modRevision: kv.modRevision,
-                ops: [put(kv.key, keyspace.order.encode(after)), ...changed, ...reindexed],
-              },
-            ],
+            others: [{ key: kv.key, modRevision: kv.modRevision, ops: changed }],
           }
           return commitTxn(options, latest, sale)
         },

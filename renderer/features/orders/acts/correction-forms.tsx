@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
-import { isDueToCard } from '#shared/cancelling/called-off'
+import { isDueToCard } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'

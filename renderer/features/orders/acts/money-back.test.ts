@@ -9,10 +9,10 @@ it('identifies the step that pays out cash, and does not pay again in later step
       { operationId: 'refund', method: 'cash', at: early },
       { operationId: 'to-card', method: 'card', at: early },
       { operationId: 'still-due', method: 'cash', status: 'due', at: early },
-      { operationId: 'was-due', method: 'cash', status: 'paid', dueSince: early, at: late },
+      { refundId: 'r', operationId: 'was-due', method: 'cash', status: 'paid', dueSince: early, at: late },
     ],
-    steps: [{ operationId: 'pay-back', action: 'paid-back', at: late }],
-  } as Pick<Order, 'refunds' | 'steps'>
+    entries: [{ step: 'pay-back', refund: 'r', from: 'due', to: 'refunded' }],
+  } as Order
   const steps = ['refund', 'to-card', 'still-due', 'was-due', 'pay-back', 'reprint']
   expect(steps.filter(step => paysCash(order, step))).toEqual(['refund', 'pay-back'])
 })

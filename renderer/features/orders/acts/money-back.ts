@@ -1,6 +1,6 @@
 import { dueWay } from '#shared/orders/elsewhere'
+import { payingStep } from '#shared/orders/flows'
 import type { Order, Refund } from '#shared/orders/order'
-import { payingStep } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -19,15 +19,10 @@ export function moneyBackOf(order: Order, operationId: string): string[] {
 }
 
 /** Whether this step pays out cash, either for its own refund or for a refund that was already due. */
-export const paysCash = (
-  { refunds, steps }: Pick<Order, 'refunds' | 'steps'>,
-  operationId: string,
-): boolean =>
-  refunds.some(
-    ({ method, status, at, dueSince, ...refund }) =>
-      method === 'cash' &&
-      status !== 'due' &&
-      ((dueSince && payingStep(steps, at)) ?? refund.operationId) === operationId,
+export const paysCash = (order: Order, operationId: string): boolean =>
+  order.refunds.some(
+    refund =>
+      refund.method === 'cash' && refund.status !== 'due' && payingStep(order, refund) === operationId,
   )
 
 function sentenceOf(refund: Refund, order: Order): string {

@@ -37,7 +37,7 @@ export function VoidForm(props: ActFormProps) {
   const supervisor = useSupervisor('void', { isLate: isLate(order, limits, useNow(minuteMs)) || wasLate })
   const parts = firstPayments
     .filter(({ status }) => status === 'captured')
-    .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor }))
+    .map(({ method, amountMinor }, n) => ({ id: `${n}`, method, amountMinor }))
   const confirm = () =>
     runAndLeave(onLeave, { orderId, act: 'void', did: ordersText.did.void(number) }, async ids => {
       const approval = await supervisor.approve(orderId)

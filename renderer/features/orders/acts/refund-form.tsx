@@ -4,7 +4,7 @@ import { leftForTicketsMinor } from '#shared/codes/goods'
 import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
-import { throughAgency, waysBack } from '#shared/orders/way-back'
+import { waysBack, waysOwed } from '#shared/orders/way-back'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { goodsInShort } from '../../../sale/rules/goods'
 import { useSupervisor } from '../../../stores/approvals'
@@ -39,13 +39,14 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const forGoodsMinor = goodsMinor(goods)
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
-  const back = useWayBack(waysBack({ ...order, payments }, amountMinor), currency, {
+  const returned = { lines: chosen, goods: chosenGoods }
+  const back = useWayBack(waysBack({ ...order, payments }, amountMinor, returned), currency, {
     mustChoose: wasPaidElsewhere({ payments }),
     isWithAgency: withAgencyMinor(order) > 0,
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
-  const parts = way === 'agency' ? throughAgency(order, amountMinor, chosen) : []
+  const parts = way === 'agency' ? waysOwed(order, amountMinor, returned) : []
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 

@@ -14,6 +14,7 @@ it('reports a season ticket’s saving only until a reduced refund has recovered
   const after = (amountMinor: number) => {
     const refunds = [
       {
+        refundId: 'one.1',
         operationId: 'one',
         method: 'cash',
         amountMinor,

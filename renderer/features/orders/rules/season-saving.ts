@@ -1,6 +1,6 @@
+import { flowsOf } from '#shared/orders/flows'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { paidPricesMinor } from '#shared/orders/order-rules'
-import { flowsOf } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { seasonTicketOf } from '#shared/seasons/card'
 

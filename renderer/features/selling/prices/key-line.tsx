@@ -17,6 +17,7 @@ import { useStaleSince } from '../../../stores/use-selling'
 import { Button } from '../../../ui/button'
 import { clockTime, dayAndTime, timeOfDay } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
+import { loadedBeside } from '../../../ui/loaded-later'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterText, exchangeText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
@@ -26,13 +27,14 @@ import { useDesk } from '../desk'
 import { openWaitingList } from '../event/waiting-list'
 import { hasBegun } from '../events/begun'
 import { nextPerformance } from '../events/next-performance'
-import { whatExchangeDoes } from '../exchange/words'
 import { openNextPerformance } from '../keys/commands'
 import { keyOf } from '../keys/keys'
 import { typedTender } from '../tender/cash'
 import { GroupWords } from './group-words'
 import { HouseSeatsLeft } from './house-seats-left'
 import { NoticeLine } from './notice-line'
+
+const WhatExchangeDoes = loadedBeside('WhatExchangeDoes', () => import('../exchange/words'))
 
 /** An age below this limit is shown in seconds. */
 const secondsUntilMs = 120_000
@@ -87,7 +89,7 @@ function WhatEnterDoes({ inventory }: { inventory: InventoryFacts }): ReactNode 
   if (line) return <WhatLineBecomes line={line} />
   if (bill.unmet) return <WhatIsMissing unmet={bill.unmet} />
   if (bill.exchange && bill.ticketCount > 0 && bill.totalMinor <= 0)
-    return !isForm && <KeyDoes name={keys.enter} what={whatExchangeDoes(bill)} hasSum />
+    return !isForm && <KeyDoes name={keys.enter} what={<WhatExchangeDoes bill={bill} />} hasSum />
   if (bill.itemCount > 0) return <WhatEnterSells bill={bill} typed={typed} />
   return typed === '' ? <FirstStep inventory={inventory} /> : <HowMany typed={typed} />
 }
@@ -112,7 +114,7 @@ function HowMany({ typed }: { typed: string }) {
 }
 
 /** Text that contains an amount is never truncated. The elements next to it shrink instead. */
-function KeyDoes({ name, what, hasSum = false }: { name: string; what: string; hasSum?: boolean }) {
+function KeyDoes({ name, what, hasSum = false }: { name: string; what: ReactNode; hasSum?: boolean }) {
   return (
     <>
       <Kbd>{name}</Kbd>

@@ -13,13 +13,12 @@ import { ConfirmPrompt } from '../../../ui/confirm-prompt'
 import { clockTime } from '../../../ui/dates'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { QuickNotes as Notes } from '../../../ui/quick-notes'
-import { counterText, formatMoney, tenderText } from '../../../ui/text'
+import { counterText, exchangeText, formatMoney, tenderText } from '../../../ui/text'
 import { useLasting } from '../../../ui/use-lasting'
 import { useIsEnterTaken } from '../../../ui/use-own-keys'
 import { payCash } from '../acts'
 import { useDesk } from '../desk'
 import { ExchangeSums, ExchangeTender } from '../exchange/parts'
-import { sumName } from '../exchange/words'
 import { inTurn } from '../keys/in-turn'
 import { payParts } from './acts'
 import { type TypedTender, typedTender } from './cash'
@@ -278,4 +277,11 @@ function whyLocked(bill: Bill, sale: CurrentSale, selling: SellingStatus): Locke
   if (sale.step === 'not-sold') return { why: 'give-back' }
   if (bill.unmet) return { why: 'unmet' }
   return bill.itemCount === 0 ? { why: 'empty' } : undefined
+}
+
+/** The label of an exchange's total. */
+function sumName({ totalMinor, ticketCount, exchange }: Bill): string {
+  if (exchange?.reservedMinor !== undefined) return exchangeText.reservation.nothingNow
+  if (ticketCount === 0) return exchangeText.due
+  return totalMinor > 0 ? exchangeText.due : totalMinor < 0 ? exchangeText.goesBack : exchangeText.nothingDue
 }

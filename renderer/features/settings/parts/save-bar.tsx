@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
-import { useTerminal } from '../../../stores/terminal'
+import { useIsEnabled } from '../../../stores/terminal'
 import { FailureCallout } from '../../../ui/failure-callout'
 import type { ActionState } from '../../../ui/use-action'
 
@@ -19,7 +19,7 @@ export function SaveBar({
   above?: ReactNode
   children: ReactNode
 }) {
-  const isSwitchedOn = useTerminal(({ welcome }) => welcome?.isSwitchedOn)
+  const isSwitchedOn = useIsEnabled()
   const isOutdated = isSwitchedOn && state.status === 'failed' && isRefusal(state.failure, 'HOUSE_NOT_RAISED')
   return (
     <section aria-label={label} className="shrink-0 border-line border-t bg-surface px-4 py-2.5">

@@ -7,11 +7,11 @@ import {
   passagesThatCount,
   withPassages,
 } from '#shared/door/entry'
-import { placeId } from '#shared/door/listed-order'
 import { isOfParty, oldCodesIn, tillElsewhere } from '#shared/orders/elsewhere'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
+import { placeId } from '#shared/orders/ticket-id'
 import { allUnder } from '../../../../cluster/etcd/all-under'
 import type { Compare, KeyValue } from '../../../../cluster/etcd/model'
 import { absent, put, unchanged } from '../../../../cluster/etcd/txn'

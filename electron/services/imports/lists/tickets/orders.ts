@@ -4,9 +4,8 @@ import { numberText } from '#shared/orders/numbers'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { allUnder } from '../../../../cluster/etcd/all-under'
-import { put, remove } from '../../../../cluster/etcd/txn'
-import { keyspace, oldCodeKeys, purchasesOf } from '../../../../data/keyspace'
-import { allOrders, orderIdsOf, orderKey, putOrder, readOrders } from '../../../orders'
+import { keyspace } from '../../../../data/keyspace'
+import { allOrders, orderIdsOf, readOrders, writeOrder } from '../../../orders'
 import {
   type ExistingRecord,
   type ImportableRecord,
@@ -109,26 +108,10 @@ export function orderWrite(
   before: Order | undefined,
   after: Order | undefined,
 ): ImportWrite {
-  const [had, has] = [before, after].map(
-    order =>
-      new Map(
-        order && [
-          ...purchasesOf(order),
-          ...[...oldCodeKeys(order)].map(key => [key, keyspace.oldCode.encode({})] as const),
-        ],
-      ),
-  )
   const { ops, guards } = places.moved(before, after)
-  return {
-    held,
-    guards,
-    ops: [
-      after ? putOrder(after) : remove(orderKey(held.value.orderId)),
-      ...ops,
-      ...[...(has ?? [])].flatMap(([key, text]) => (had?.get(key) === text ? [] : put(key, text))),
-      ...[...(had?.keys() ?? [])].flatMap(key => (has?.has(key) ? [] : remove(key))),
-    ],
-  }
+  // A note or a reprint gives an order entries, which would be outdated after the file's changes.
+  const rewritten = after && { ...after, entries: undefined }
+  return { held, guards, ops: [...writeOrder(before, rewritten, { isImport: true }), ...ops] }
 }
 
 /** The venue's orders that were created by splitting one order in the file, and the id for the next such order. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { flowsOf } from '#shared/orders/flows'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { capturedMinor, keptLines, leftMinor, owedMinor, refundableMinor } from '#shared/orders/order-rules'
-import { flowsOf } from '#shared/orders/ticket-flows'
 import { sum } from '#shared/orders/worth'
 import { charged } from '#shared/selling/charges'
 import type { Connection } from '../../../cluster/etcd/model'
@@ -80,15 +80,17 @@ function soldOrder({ lines, discountMinor = 0, feeMinor = 0, cardShare = 0 }: Te
 /** The order after the engine applies a step on day `day` of December. */
 async function afterStep(order: Order, day: number, plan: PlanStep): Promise<Order> {
   const at = `2026-12-${String(day).padStart(2, '0')}T12:00:00Z`
-  const mark = () => ({
+  const mark = (action: string) => ({
     operationId: `op-${day}`,
-    action: 'step',
+    action,
     at,
     by: 'ana',
     terminalId: 'T02',
     record: 1,
   })
-  return (await plan(order, { operationId: `op-${day}`, at, receipt: () => `T02-R${day}`, mark })).order
+  const done = await plan(order, { operationId: `op-${day}`, at, receipt: () => `T02-R${day}`, mark })
+  const steps = [...(order.steps ?? []), mark(done.action)]
+  return { ...done.order, steps, operations: steps.map(({ operationId }) => operationId) }
 }
 
 const refund = (order: Order, day: number, lines: readonly TicketLine[], share = 1) =>

@@ -34,8 +34,16 @@ export const faults: Readonly<Record<string, InjectedBug>> = {
     foundAs: /nobody said yes/,
     near: 'F8',
     edits: [
-      { file: 'shared/users/approvals.ts', now: "  sale: 'comps',", was: "  sale: 'never'," },
-      { file: 'shared/users/approvals.ts', now: "  exchange: 'gives',", was: "  exchange: 'never'," },
+      {
+        file: 'shared/orders/steps.ts',
+        now: "['reserved'], approval: 'comps'",
+        was: "['reserved'], approval: 'never'",
+      },
+      {
+        file: 'shared/orders/steps.ts',
+        now: "['sold'], approval: 'gives'",
+        was: "['sold'], approval: 'never'",
+      },
     ],
   },
   'same-key-again': {

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { PaymentMethod } from '#shared/orders/order'
-import type { StepName } from '#shared/users/approvals'
+import type { StepName } from '#shared/orders/steps'
 import type { Notice } from './rules/notices'
 
 /** A request that waits for a supervisor's approval, such as a sale with free tickets, or a refund. */

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import { type ApprovalFacts, nobody, type StepName, stepsAlone, takesApproval } from '#shared/users/approvals'
+import { type ApprovalFacts, type StepName, stepsAlone, takesApproval } from '#shared/orders/steps'
+import { nobody } from '#shared/users/approvals'
 import type { Approver } from '#shared/users/approvals-contract'
 import { pin } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'

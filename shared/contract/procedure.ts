@@ -1,6 +1,6 @@
 import { eventIterator, oc } from '@orpc/contract'
 import { z } from 'zod'
-import type { StepName } from '../users/approvals'
+import type { StepName } from '../orders/steps'
 import type { RequiredRole } from '../users/roles'
 import { refusing } from './refusals'
 

@@ -7,11 +7,11 @@ import { feedOf, reads, writes, writesStep } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { instant } from '../events/event'
 import { collectTender, refundMethod, tender } from '../selling/tender'
-import type { StepName } from '../users/approvals'
 import { approval } from '../users/approvals-contract'
 import { findOrders, foundOrders, orderView, performance, whichOrder } from './find-orders'
 import { order } from './order'
 import { seatOrder } from './seat-order'
+import type { StepName } from './steps'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)
@@ -21,7 +21,7 @@ const reason = z.string().trim().min(1).max(300).optional()
 
 /**
  * A step on an order. The page generates `operationId` when the step begins, and resends it to retry the same step. If
- * the cashier needs a supervisor's approval, `approval` must be `about` the order (see shared/users/approvals.ts).
+ * the cashier needs a supervisor's approval, `approval` must be `about` the order (see steps.ts).
  */
 const step = z.strictObject({ orderId: id, operationId: id, approval: approval.optional() })
 

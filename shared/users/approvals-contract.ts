@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { stepNames, stepsAlone } from './approvals'
+import { stepNames, stepsAlone } from '../orders/steps'
 import { pin } from './pin'
 import { presentPassword } from './session-contract'
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { compsIn, givenBetween, isComp, takesApproval } from './approvals'
+import { takesApproval } from '../orders/steps'
+import { compsIn, givenBetween, isComp } from './approvals'
 
 const line = (priceMinor: number, more: object = {}) => ({ priceMinor, ...more }) as never
 const comp = line(0, { isComp: true })

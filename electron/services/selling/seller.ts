@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type ApprovalFacts, type StepName, takesApproval } from '#shared/users/approvals'
+import { type ApprovalFacts, type StepName, takesApproval } from '#shared/orders/steps'
 
 export interface Seller {
   username: string

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { StepName } from '#shared/users/approvals'
+import type { StepName } from '#shared/orders/steps'
 import type { Clock } from '../../platform/clock'
 
 /** Long enough for a retry after a lost response, but too short to save an approval for the next customer. */

@@ -4,7 +4,7 @@ import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
 import { type Order, paymentMethod, place, type TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
-import { hasValidTickets } from '#shared/orders/order-states'
+import { allows } from '#shared/orders/steps'
 import { refundMethod, tender } from '#shared/selling/tender'
 import { recalled, type TillMemory } from '../till-store'
 
@@ -149,7 +149,7 @@ export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeS
   // While the exchange is being sent or checked, the tickets may have been removed by the exchange itself.
   if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
   const left = givenLines({ ...exchange, order })
-  const isAsBefore = exchange.isReserved ? order.status === 'reserved' : hasValidTickets(order)
+  const isAsBefore = allows(order, exchange.isReserved ? 'reservation-changed' : 'exchange')
   if (!isAsBefore || (left.length === 0 && exchange.places.length > 0)) return stop(exchange, 'overtaken')
   const places = exchange.places.filter(place => left.some(line => isSamePlace(line, place)))
   return { exchange: { ...exchange, order, places } }

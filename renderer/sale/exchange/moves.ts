@@ -1,6 +1,7 @@
 import type { TerminalClient } from '#shared/contract/index'
 import { isSamePlace } from '#shared/orders/order-rules'
-import { type ApprovalFacts, givenBetween } from '#shared/users/approvals'
+import type { ApprovalFacts } from '#shared/orders/steps'
+import { givenBetween } from '#shared/users/approvals'
 import type { DisplayedBasket } from '../../stores/baskets'
 import { holdPicked, type WhenHeld } from '../basket/hold-picked'
 import type { Outcomes } from '../outcomes'

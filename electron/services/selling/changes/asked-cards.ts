@@ -2,7 +2,6 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Order, Payment } from '#shared/orders/order'
 import { openCard } from '#shared/orders/order-rules'
 import type { Sequences } from '../../../data/keyspace'
-import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 import { paymentsOf } from './tenders'
 
@@ -20,7 +19,6 @@ export function askCardPlan(step: {
 }): PlanStep {
   const { operationId, amountMinor, terminalId } = step
   return (order, { at }) => {
-    requireStatus(order, 'sold')
     if (openCard(order)) throw new Refusal('ORDER_IS', { number: order.number, status: 'paying' })
     const asked = paymentsOf([{ method: 'card', amountMinor }], operationId, {
       status: 'pending',

@@ -7,7 +7,7 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { asFirstPaid } from '../../orders'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
-import { placeOf, requireKept, requireStatus, withReturned } from './refunds'
+import { placeOf, requireKept, withReturned } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { dueBack } from './ways-back'
 
@@ -26,7 +26,6 @@ export function cancelledEventPlan(
 ): PlanStep {
   const { operationId, eventId } = step
   return async (order, numbers) => {
-    requireStatus(order, 'sold', 'reserved')
     if (isDoubleSaleAt(order, eventId))
       return takenBack(connection, by, order, numbers, { eventId, lines: [], why: { reason } })
     const kept = keptLines(order)
@@ -66,7 +65,6 @@ export function giveUpPlan(
 ): PlanStep {
   const { eventId } = event
   return (order, numbers) => {
-    requireStatus(order, 'sold')
     const lines = isDoubleSaleAt(order, eventId) ? [] : requireKept(order, places)
     const covered = mayGiveUp(order, event, Date.parse(numbers.at))
     if (covered.length === 0 || !lines.every(line => covered.includes(line)))

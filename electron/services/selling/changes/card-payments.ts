@@ -6,7 +6,6 @@ import { goodsMinor, isCollected, openCard } from '#shared/orders/order-rules'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { Connection } from '../../../cluster/etcd/model'
 import { giftMoves, giftsSpent } from './gifts'
-import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { type CollectionTender, paymentsOf, requirePaid } from './tenders'
 
@@ -155,7 +154,6 @@ export function payInsteadPlan(
 ): PlanStep {
   const { operationId, terminalId, paymentId, payments } = step
   return async (order, numbers) => {
-    requireStatus(order, 'paying')
     const card = requireOpen(order, paymentId)
     requirePaid(payments, card.amountMinor, order.currency)
     const paid = withChangeUsed(order.payments, payments)

@@ -11,16 +11,16 @@ import type { Journal } from '../journal'
 import { readBack } from '../places/conflicts'
 import type { Approved } from '../seller'
 import { sendUntilAnswered, unlessFull } from '../send'
-import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
+import { isDone, type NamedPlan, type Other, orderKey } from './step-plan'
 import { type LoadedOrder, planned } from './step-transaction'
 
 /** Applies steps to existing orders, each exactly once. */
 export interface OrderChanger {
   /**
-   * @throws Refusal `NOT_FOUND`; `APPROVAL_NEEDED` if a required approval is missing; `EDITED_MEANWHILE` if every attempt
-   * lost a race; or any refusal that `plan` throws
+   * @throws Refusal `NOT_FOUND`; `ORDER_IS` if the order's state does not allow the step; `APPROVAL_NEEDED` if a required
+   * approval is missing; `EDITED_MEANWHILE` if every attempt lost a race; or any refusal that `plan` throws
    */
-  change(by: Approved, step: StepId, plan: PlanStep): Promise<Order>
+  change(by: Approved, step: StepId, plan: NamedPlan): Promise<Order>
   /**
    * Like `change`, but for a step that must first lock something else. `prepare` receives the function that carries out
    * the step. If the step is already done, `prepare` is not called.
@@ -30,7 +30,7 @@ export interface OrderChanger {
   settle(step: StepId): Promise<Order | undefined>
 }
 
-type OrderChangeRunner = (by: Approved, plan: PlanStep) => Promise<Order>
+type OrderChangeRunner = (by: Approved, plan: NamedPlan) => Promise<Order>
 
 /** How long an unanswered step is resent before its outcome is reported to the page as unknown. */
 const resendForMs = 8_000
@@ -106,7 +106,7 @@ async function once(
   options: OrderChangerOptions,
   by: Approved,
   step: StepId,
-  plan: PlanStep,
+  plan: NamedPlan,
   asRead: LoadedOrder,
 ): Promise<Order> {
   const { journal, auditLog, connection, clock, log } = options

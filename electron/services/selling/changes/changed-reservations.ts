@@ -25,7 +25,7 @@ import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
 import { basketOf } from './exchanges'
 import { requireNoInvoice } from './invoices'
-import { requireKept, requireStatus } from './refunds'
+import { requireKept } from './refunds'
 import type { PlanStep } from './step-plan'
 
 type ReservationChange = Pick<
@@ -47,7 +47,6 @@ export function changeReservationPlan(
 ): PlanStep {
   return async (reserved, numbers) => {
     const order = withoutDonations ? lessDonations(reserved) : reserved
-    requireStatus(order, 'reserved')
     requireNoInvoice(order)
     if (basket && basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
     const gone = requireKept(order, [...without, ...(retype?.places ?? [])])

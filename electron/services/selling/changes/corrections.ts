@@ -3,7 +3,6 @@ import type { Order, Payment, PaymentMethod } from '#shared/orders/order'
 import { dueFor, isDueToCard } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { AgoMs } from '../../settings'
-import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
 /** The payment that was recorded incorrectly, and the time limit for correcting it. */
@@ -74,15 +73,12 @@ export function correctTenderedPlan(
   }
 }
 
-/** @throws Refusal `ORDER_IS`, `NOT_FOUND` for a payment that is not one of `methods`, `TOO_LATE` */
+/** @throws Refusal `NOT_FOUND` for a payment that is not one of `methods`, `TOO_LATE` */
 function correctable(
   order: Order,
   { paymentId, agoMs, correctWithinMs }: Correction,
   methods: readonly PaymentMethod[],
 ): Payment {
-  // A voided or released order can be corrected until its refunds have been paid.
-  const ended = order.refunds.some(({ status }) => status === 'due') ? (['void', 'released'] as const) : []
-  requireStatus(order, 'sold', 'reserved', ...ended)
   const payment = order.payments.find(each => each.paymentId === paymentId && each.status === 'captured')
   if (!payment || !methods.includes(payment.method))
     throw new Refusal('NOT_FOUND', { what: 'payment', id: paymentId })

@@ -6,7 +6,6 @@ import type { Connection } from '../../../cluster/etcd/model'
 import type { Seller } from '../seller'
 import { paidOr, waitingOrSold } from './card-payments'
 import { giftsSpent } from './gifts'
-import { requireStatus } from './refunds'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import { type CollectionTender, paymentsOf } from './tenders'
 import { dueBack } from './ways-back'
@@ -22,7 +21,6 @@ export function depositPlan(
 ): PlanStep {
   const { operationId, terminalId, payments } = step
   return async (order, numbers) => {
-    requireStatus(order, 'reserved')
     const { currency } = order
     if (amountOf(payments) >= restMinor(order))
       throw new Refusal('DEPOSIT_TOO_HIGH', { restMinor: restMinor(order), currency })

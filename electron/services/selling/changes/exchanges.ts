@@ -16,9 +16,9 @@ import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
 import { giftsSpent } from './gifts'
-import { creditOf, placeOf, refundsOf, requireKept, requireLeft, requireStatus } from './refunds'
+import { creditOf, placeOf, refundsOf, requireKept, requireLeft } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
-import { isDone, type Other, orderKey, type PlanStep } from './step-plan'
+import { isDone, type Other, orderKey, type PlanStep, requireAllowed } from './step-plan'
 import { type CollectionTender, paymentsOf, type RefundMethod, requirePaid } from './tenders'
 
 /**
@@ -48,7 +48,6 @@ export function exchangePlan(
 ): PlanStep {
   const { operationId, from, basket, payments, to } = step
   return async (order, numbers) => {
-    requireStatus(order, 'sold')
     if (basket.stored.currency !== order.currency) throw new Refusal('ONE_CURRENCY', {})
     // The performance may have moved to another seating plan while the difference was being charged to the card.
     const returned = requireKept(
@@ -124,13 +123,12 @@ export function swapPlan(
 ): PlanStep {
   const { operationId, place, with: other } = step
   return async (order, { mark }) => {
-    requireStatus(order, 'sold')
     const kv = await connection.get(orderKey(other.orderId))
     const stored = kv && keyspace.order.edit(kv)
     if (!kv || !stored || stored.status === 'abandoned' || stored.orderId === order.orderId)
       throw new Refusal('NOT_FOUND', { what: 'order', id: other.orderId })
     const second = order.entries ? withEntries(stored) : stored
-    requireStatus(second, 'sold')
+    requireAllowed(second, 'swap')
     const [mine] = requireKept(order, [place])
     const [theirs] = requireKept(second, [other.place])
     if (!mine || !theirs || mine.eventId !== theirs.eventId || mine.ticketType !== theirs.ticketType)

@@ -2,6 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, StepId } from '#shared/orders/order'
+import type { StepName } from '#shared/orders/steps'
 import type { TerminalParts } from '../../../terminal/uses'
 import { agoMs } from '../../../terminal/venue-clock'
 import { type AgoMs, changeLimits } from '../../settings'
@@ -94,9 +95,10 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
       options.onDone({ order, operationId, ...more })
       return order
     }
-  const change = (by: Approved, step: StepId, plan: PlanStep, more?: StepExtras) =>
-    orders.change(by, step, plan).then(told(step, more))
+  const change = (name: StepName, by: Approved, step: StepId, plan: PlanStep, more?: StepExtras) =>
+    orders.change(by, step, { name, plan }).then(told(step, more))
   const changeWithBasket = (
+    name: StepName,
     by: Approved,
     step: StepId,
     basketId: string,
@@ -105,61 +107,76 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     orders
       .changeAfter(step, work =>
         baskets.withBasket(basketId, async basket => {
-          const order = await work(by, plan(basket))
+          const order = await work(by, { name, plan: plan(basket) })
           baskets.ended(basket, 'sold')
           return order
         }),
       )
       .then(told(step))
   return {
-    void: (by, step) => change(by, step, voidPlan(connection, by, { ...step, ...limits() })),
-    refund: (by, step) => change(by, step, refundPlan(connection, by, step)),
+    void: (by, step) => change('void', by, step, voidPlan(connection, by, { ...step, ...limits() })),
+    refund: (by, step) => change('refund', by, step, refundPlan(connection, by, step)),
     refundEvent: (by, step) =>
-      change({ ...by, approvedBy: by.username }, step, cancelledEventPlan(connection, by, step), {
-        isUnattended: true,
-      }),
+      change(
+        'event-refunded',
+        { ...by, approvedBy: by.username },
+        step,
+        cancelledEventPlan(connection, by, step),
+        {
+          isUnattended: true,
+        },
+      ),
     giveUp: (by, step) =>
       change(
+        'refund',
         { ...by, approvedBy: step.event.postponement?.by ?? by.username },
         step,
         giveUpPlan(connection, by, step),
       ),
-    toGiftCard: (by, step) => change(by, step, toGiftCardPlan(by, step)),
-    beginRebooking: (by, step) => change(by, step, rebookingPlan(by, step)),
-    paidByAgency: (by, step) => change(by, step, paidByAgencyPlan(by, step), { isUnattended: true }),
-    paidByBank: (by, step) => change(by, step, paidByBankPlan(by, step), { isUnattended: true }),
-    paidByShop: (by, step) => change(by, step, paidByShopPlan(by, step), { isUnattended: true }),
+    toGiftCard: (by, step) => change('paid-back', by, step, toGiftCardPlan(by, step)),
+    beginRebooking: (by, step) => change('paid-back', by, step, rebookingPlan(by, step)),
+    paidByAgency: (by, step) =>
+      change('paid-back', by, step, paidByAgencyPlan(by, step), { isUnattended: true }),
+    paidByBank: (by, step) => change('paid-back', by, step, paidByBankPlan(by, step), { isUnattended: true }),
+    paidByShop: (by, step) => change('paid-back', by, step, paidByShopPlan(by, step), { isUnattended: true }),
     exchange: (by, { basketId, ...step }) =>
-      changeWithBasket(by, step, basketId, basket =>
+      changeWithBasket('exchange', by, step, basketId, basket =>
         exchangePlan(connection, by, baskets, { ...step, basket }),
       ),
     changeReservation: (by, { basketId, ...step }) =>
       basketId === undefined
-        ? change(by, step, changeReservationPlan(options, by, step))
-        : changeWithBasket(by, step, basketId, basket =>
+        ? change('reservation-changed', by, step, changeReservationPlan(options, by, step))
+        : changeWithBasket('reservation-changed', by, step, basketId, basket =>
             changeReservationPlan(options, by, { ...step, basket }),
           ),
-    setNote: (by, step) => change(by, step, notePlan(step)),
-    askCard: (by, step) => change(by, step, askCardPlan({ ...step, terminalId })),
+    setNote: (by, step) => change('note-set', by, step, notePlan(step)),
+    askCard: (by, step) => change('card-asked', by, step, askCardPlan({ ...step, terminalId })),
     swap: (by, step) =>
-      change(by, step, swapPlan(connection, step), {
+      change('swap', by, step, swapPlan(connection, step), {
         swapped: [
           { orderId: step.orderId, place: step.with.place },
           { orderId: step.with.orderId, place: step.place },
         ],
       }),
-    correctPayment: (by, step) => change(by, step, correctPaymentPlan({ ...step, ...limits() })),
-    correctTendered: (by, step) => change(by, step, correctTenderedPlan({ ...step, ...limits() })),
-    collect: (by, step) => change(by, step, collectPlan(options, step)),
-    collectPaid: (by, step) => change(by, step, collectPlan(options, { ...step, isTaken: true })),
-    deposit: (by, step) => change(by, step, depositPlan(connection, { ...step, terminalId })),
-    extendReservation: (by, step) => change(by, step, extendPlan({ ...step, nowMs: clock.now() })),
-    releaseReservation: (by, step) => change(by, step, releasePlan(connection, by, step)),
-    cancelInvoice: (by, step) => change(by, step, cancelInvoicePlan(connection, by, step)),
-    settlePayment: (by, step) => change(by, step, settlePaymentPlan(connection, { word: step, terminalId })),
-    payInstead: (by, step) => change(by, step, payInsteadPlan(connection, { ...step, terminalId })),
-    paidBack: (by, step) => change(by, step, paidBackPlan(connection, by, step)),
-    reissue: (by, step) => change(by, step, reissuePlan(step)),
+    correctPayment: (by, step) =>
+      change('payment-corrected', by, step, correctPaymentPlan({ ...step, ...limits() })),
+    correctTendered: (by, step) =>
+      change('tendered-corrected', by, step, correctTenderedPlan({ ...step, ...limits() })),
+    collect: (by, step) => change('sale', by, step, collectPlan(options, step)),
+    collectPaid: (by, step) => change('sale', by, step, collectPlan(options, { ...step, isTaken: true })),
+    deposit: (by, step) => change('deposit', by, step, depositPlan(connection, { ...step, terminalId })),
+    extendReservation: (by, step) =>
+      change('reservation-extended', by, step, extendPlan({ ...step, nowMs: clock.now() })),
+    releaseReservation: (by, step) =>
+      change(`reservation-${step.why}`, by, step, releasePlan(connection, by, step)),
+    cancelInvoice: (by, step) =>
+      change('invoice-cancelled', by, step, cancelInvoicePlan(connection, by, step)),
+    settlePayment: (by, step) =>
+      change('card-charged', by, step, settlePaymentPlan(connection, { word: step, terminalId })),
+    payInstead: (by, step) =>
+      change('card-replaced', by, step, payInsteadPlan(connection, { ...step, terminalId })),
+    paidBack: (by, step) => change('paid-back', by, step, paidBackPlan(connection, by, step)),
+    reissue: (by, step) => change('reprint', by, step, reissuePlan(step)),
     settleStep: step => orders.settle(step).then(order => order && told(step)(order)),
     async recoverSteps() {
       for (const { operationId, orderId } of [...journal.openSteps.values()])

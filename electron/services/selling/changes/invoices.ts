@@ -3,7 +3,6 @@ import type { Order } from '#shared/orders/order'
 import type { Connection } from '../../../cluster/etcd/model'
 import type { Seller } from '../seller'
 import { withDepositsBack } from './deposits'
-import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 
 /** A reservation can expire or be released by a cashier. An invoiced order cannot. @throws Refusal `INVOICED` */
@@ -15,7 +14,6 @@ export function requireNoInvoice({ number, invoice }: Order): void {
 export function cancelInvoicePlan(connection: Connection, by: Seller, step: { reason: string }): PlanStep {
   const { reason } = step
   return async (order, numbers) => {
-    requireStatus(order, 'reserved')
     const { invoice } = order
     if (!invoice) throw new Refusal('NOT_FOUND', { what: 'invoice', id: order.number })
     const cancelled = { at: numbers.at, by: by.username, reason }

@@ -14,12 +14,6 @@ import { giftMoves } from './gifts'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import type { RefundMethod } from './tenders'
 
-/** @throws Refusal `ORDER_IS` unless the order's status is in `allowed`. */
-export function requireStatus(order: Order, ...allowed: Order['status'][]): void {
-  if (!allowed.includes(order.status))
-    throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
-}
-
 /** The order's tickets for these places. @throws Refusal `NOT_ITS_TICKETS` if the order has no current ticket for a place */
 export function requireKept(order: Order, places: readonly Place[]): TicketLine[] {
   const kept = keptLines(order)
@@ -83,7 +77,6 @@ export function refundPlan(
 ): PlanStep {
   const { operationId, places, to, reason } = step
   return async (order, numbers) => {
-    requireStatus(order, 'sold')
     const lines = requireKept(order, places)
     const goods = requireGoods(order, step.goods ?? [])
     requireLeft(order, step.amountMinor, refundableMinor(order, lines))
@@ -119,7 +112,6 @@ export function voidPlan(
 ): PlanStep {
   const { operationId, agoMs, voidWithinMs, reason } = step
   return async (order, numbers): Promise<StepPlan> => {
-    requireStatus(order, 'sold')
     const isDueBack = isManualTicketDueBack(order)
     const { payments } = await asFirstPaid(connection, order)
     if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere({ payments }))

@@ -5,7 +5,7 @@ import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { onSameCard } from '#shared/seasons/card'
 import { claimKey } from '../../../data/keyspace'
-import { requireKept, requireStatus } from './refunds'
+import { requireKept } from './refunds'
 import type { PlanStep } from './step-plan'
 
 /** The highest issue number that fits in a ticket's code. */
@@ -60,7 +60,6 @@ const printedAgain = ({ season, ...line }: TicketLine): TicketLine => ({
  */
 export function reissuePlan({ places }: { places: readonly Place[] }): PlanStep {
   return order => {
-    requireStatus(order, 'sold')
     const again = new Set(requireKept(order, places))
     // All tickets printed on one card are reissued together.
     for (const line of [...again]) for (const own of onSameCard(keptLines(order), line)) again.add(own)

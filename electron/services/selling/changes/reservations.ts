@@ -11,7 +11,6 @@ import { captured, paidOr, waitingOrSold } from './card-payments'
 import { withDepositsBack } from './deposits'
 import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
-import { requireStatus } from './refunds'
 import type { PlanStep } from './step-plan'
 import { type CollectionTender, paymentsOf, requirePaid } from './tenders'
 
@@ -32,7 +31,6 @@ export function collectPlan(
   const { connection, terminalId } = options
   const { operationId, payments, goods, isTaken, isForCollection } = step
   return async (reserved, numbers) => {
-    requireStatus(reserved, 'reserved')
     // An earlier attempt in which the card was declined must not determine how the tickets are delivered.
     const { isForCollection: _, ...bought } = goods
       ? await withGoods(options, reserved, goods, operationId)
@@ -68,7 +66,6 @@ async function withGoods(
 /** Extends a reservation. @throws Refusal `IN_THE_PAST` */
 export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
   return order => {
-    requireStatus(order, 'reserved')
     requireNoInvoice(order)
     requireAhead(step.until, step.nowMs)
     return {
@@ -88,7 +85,6 @@ export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string 
  */
 export function releasePlan(connection: Connection, by: Seller, step: ReleaseReason): PlanStep {
   return async (order, numbers) => {
-    requireStatus(order, 'reserved')
     requireNoInvoice(order)
     if (step.why === 'expired' && (order.reservedUntil !== step.until || depositedMinor(order) > 0))
       throw new Refusal('EDITED_MEANWHILE', { what: order.number })

@@ -1,7 +1,7 @@
 import type { AuditAction, OrderActionName } from '#shared/contract/actions'
-import type { Refusal } from '#shared/contract/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Order, OrderStep, Payment } from '#shared/orders/order'
-import type { StepName } from '#shared/users/approvals'
+import { allows, type StepName } from '#shared/orders/steps'
 import type { KeyValue, Op } from '../../../cluster/etcd/model'
 import { keyspace } from '../../../data/keyspace'
 
@@ -43,8 +43,19 @@ export interface StepNumbers {
   mark(action: OrderActionName): OrderStep
 }
 
-/** Plans a step from the current order. @throws Refusal if the step is not allowed */
+/** Plans a step from the current order, whose state allows it. @throws Refusal if the step is not possible */
 export type PlanStep = (order: Order, numbers: StepNumbers) => StepPlan | Promise<StepPlan>
+
+/** A step's row in the table of steps, and its plan. */
+export interface NamedPlan {
+  name: StepName
+  plan: PlanStep
+}
+
+/** @throws Refusal `ORDER_IS` unless the order's state allows the step */
+export function requireAllowed(order: Order, step: StepName): void {
+  if (!allows(order, step)) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
+}
 
 /** Deduplicates writes by key. If one order releases a place that another takes, only the new owner's claim is written. */
 export function merged(ops: readonly Op[]): Op[] {

@@ -22,7 +22,15 @@ import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
 import { requireAgencyHas } from './refunds'
 import { giftsChanged } from './sold-gifts'
-import { merged, type Other, orderKey, type PlanStep, type StepNumbers, type StepPlan } from './step-plan'
+import {
+  merged,
+  type NamedPlan,
+  type Other,
+  orderKey,
+  requireAllowed,
+  type StepNumbers,
+  type StepPlan,
+} from './step-plan'
 import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
@@ -40,8 +48,9 @@ export async function planned(
   { operationId }: StepId,
   stored: LoadedOrder,
   latest: SequencesSnapshot,
-  plan: PlanStep,
+  { name, plan }: NamedPlan,
 ) {
+  requireAllowed(stored.order, name)
   const before = { ...stored, order: readyForStep(options.replica.state, stored.order) }
   const { clock, terminalId, connection } = options
   const at = instantOf(clock)

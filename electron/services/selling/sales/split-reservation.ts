@@ -9,7 +9,8 @@ import { type ReplicaState, venueCharges } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import { readyForStep, writeOrder } from '../../orders'
 import { requireNoInvoice } from '../changes/invoices'
-import { requireKept, requireStatus } from '../changes/refunds'
+import { requireKept } from '../changes/refunds'
+import { requireAllowed } from '../changes/step-plan'
 import { summaryOfSale } from '../journal/sale-summaries'
 import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
@@ -127,7 +128,7 @@ function keptUntil(state: ReplicaState, whole: Order, lines: readonly TicketLine
 
 /** Returns the reservation without these tickets, and a separate bill for them. Each part keeps its discount and fee. */
 function partsOf(whole: Order, places: readonly Place[]) {
-  requireStatus(whole, 'reserved')
+  requireAllowed(whole, 'reservation-split')
   requireNoInvoice(whole)
   const leaving = requireKept(whole, places)
   const staying = whole.lines.filter(line => !leaving.includes(line))

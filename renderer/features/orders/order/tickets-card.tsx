@@ -1,7 +1,7 @@
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isGivenAway, isSamePlace, keptLines } from '#shared/orders/order-rules'
-import { hasValidTickets } from '#shared/orders/order-states'
+import { allows } from '#shared/orders/steps'
 import { inListOrder, ownSeatOn, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { seasonNameOf } from '../../../sale/rules/season-name'
 import { useTimeZone } from '../../../stores/terminal'
@@ -34,7 +34,7 @@ export function TicketsCard({ order, choice }: { order: Order; choice: TicketSel
   const now = useNow(minuteMs)
   const kept = inListOrder(keptLines(order))
   const hasBoxes =
-    (hasValidTickets(order) || (order.status === 'reserved' && !order.invoice)) &&
+    (allows(order, 'refund') || (allows(order, 'reservation-changed') && !order.invoice)) &&
     kept.length > 0 &&
     !choice.isSingle
   const all = kept.map(ticketKey)

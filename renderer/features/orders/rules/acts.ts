@@ -5,6 +5,8 @@ import { dueFromAgency, wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
+import { stateOf } from '#shared/orders/order-states'
+import { allows, type StepName } from '#shared/orders/steps'
 import type { Chord } from '../../../ui/chord'
 
 /** The actions that can be performed on an existing order. */
@@ -116,7 +118,6 @@ export function actsOf({
 }: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'over' | 'firstPayments'> & {
   nowMs: number
 }): OrderAction[] {
-  const note = order.status === 'other' || order.erasedAt ? [] : (['note'] as const)
   const isOwed = dueCalledOff(order).length > 0
   const calledOff = [
     isOwed && ('money-back' as const),
@@ -124,7 +125,7 @@ export function actsOf({
     isOwed && dueFromAgency(order).length === 0 && ('gift-card' as const),
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
-  return [...calledOff, ...namesFor(order, firstPayments), ...note].map(name => {
+  return [...calledOff, ...namesFor(order, firstPayments)].map(name => {
     const whyNot: WhyNot | undefined =
       name === 'swap' && isAllOver({ order, over }) ? { why: 'over' } : whyNow(name, order, limits, nowMs)
     return { name, key: isOwed && name === 'paid-back' ? otherWayKey : keys[name], ...(whyNot && { whyNot }) }
@@ -135,52 +136,41 @@ export function actsOf({
 export const isAllOver = ({ order, over }: Pick<OrderView, 'order' | 'over'>): boolean =>
   over !== undefined && keptLines(order).every(line => over.some(({ eventId }) => eventId === line.eventId))
 
+/** The actions whose step the order's state allows, and that have something to act on. */
 function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
-  const settle = openCard(order) ? (['settle'] as const) : []
-  const due = dueBackMinor(order) > 0 ? (['paid-back'] as const) : []
-  const tendered = tenderedOf(order).length > 0 ? (['tendered'] as const) : []
-  const correct = correctable(order).length > 0 ? (['correct'] as const) : []
-  switch (order.status) {
-    case 'reserved':
-      return [
-        ...due,
-        'collect',
-        'deposit',
-        ...(order.invoice ? (['cancel-invoice'] as const) : changesOf(order)),
-        ...tendered,
-        ...correct,
-      ]
-    case 'paying':
-      return [...settle]
-    case 'sold': {
-      const isKept = keptLines(order).length > 0
-      return [
-        ...settle,
-        ...due,
-        ...(isKept ? (['exchange', 'refund', 'reprint'] as const) : []),
-        ...(isKept && !wasPaidElsewhere({ payments: firstPayments }) ? (['void'] as const) : []),
-        ...(!isKept && keptGoods(order).length > 0 ? (['refund', 'void'] as const) : []),
-        ...(isManualTicketDueBack(order) ? (['void'] as const) : []),
-        ...tendered,
-        ...correct,
-        ...(hasSeats(order) ? (['swap'] as const) : []),
-      ]
-    }
-    case 'released':
-    case 'void':
-      return [...settle, ...due, ...(order.refunds.some(({ status }) => status === 'due') ? correct : [])]
-    case 'other':
-      return []
-  }
+  const { invoice, lines, status } = order
+  const isKept = keptLines(order).length > 0
+  const hasGoods = keptGoods(order).length > 0
+  const isVoidable = isKept ? !wasPaidElsewhere({ payments: firstPayments }) : hasGoods
+  const acts: [name: ActName, step: StepName, applies: boolean][] = [
+    ['settle', 'card-charged', openCard(order) !== undefined],
+    ['paid-back', 'paid-back', dueBackMinor(order) > 0 && status !== 'paying'],
+    ['collect', 'sale', true],
+    ['deposit', 'deposit', true],
+    ['cancel-invoice', 'invoice-cancelled', invoice !== undefined],
+    ['part', 'reservation-split', !invoice && lines.length > 1],
+    ['fewer', 'reservation-changed', !invoice && lines.length > 1],
+    ['more', 'reservation-changed', !invoice],
+    ['price', 'reservation-changed', !invoice],
+    ['seats', 'reservation-changed', !invoice],
+    // A reservation with a deposit does not expire.
+    ['extend', 'reservation-extended', !invoice && depositedMinor(order) <= 0],
+    ['release', 'reservation-let-go', !invoice],
+    ['exchange', 'exchange', isKept],
+    ['refund', 'refund', isKept || hasGoods],
+    ['reprint', 'reprint', isKept],
+    ['void', 'void', isVoidable || isManualTicketDueBack(order)],
+    [
+      'tendered',
+      'tendered-corrected',
+      tenderedOf(order).length > 0 && stateOf(order).keepsPlacesAs !== 'none',
+    ],
+    ['correct', 'payment-corrected', correctable(order).length > 0],
+    ['swap', 'swap', hasSeats(order)],
+    ['note', 'note-set', !order.erasedAt],
+  ]
+  return acts.flatMap(([name, step, applies]) => (applies && allows(order, step) ? name : []))
 }
-
-const changesOf = (order: Order): ActName[] => [
-  ...(order.lines.length > 1 ? (['part', 'fewer'] as const) : []),
-  ...(['more', 'price', 'seats'] as const),
-  // A reservation with a deposit does not expire.
-  ...(depositedMinor(order) > 0 ? [] : (['extend'] as const)),
-  'release',
-]
 
 /** Whether any ticket is for a numbered seat. Other places are interchangeable, so swapping them is pointless. */
 function hasSeats(order: Order): boolean {

@@ -1,3 +1,4 @@
+import { keysWaitFor } from '../../ui/next-screen'
 import { closeOverlay } from '../../ui/overlay'
 import type { SearchableItem } from './closest'
 
@@ -12,8 +13,10 @@ export interface PaletteEntry extends SearchableItem {
   holdForHouse?: (() => void) | undefined
 }
 
-/** Closes the palette, and runs the action once the focus has been restored. */
+/** Closes the palette, and runs the action once the focus has been restored. Later keys must not overtake it. */
 export const afterClosing = (act: () => unknown) => () => {
   closeOverlay()
-  setTimeout(act)
+  const restored = new Promise(resolve => setTimeout(resolve))
+  void restored.then(act)
+  keysWaitFor(restored.then(() => true))
 }

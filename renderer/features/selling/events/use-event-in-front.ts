@@ -65,7 +65,10 @@ export function useEventInFront(): string | undefined {
 // After signing out, the next cashier starts with the next event on sale.
 useSession.subscribe(({ status }) => status === 'signed-out' && sessionStorage.removeItem(chosenKey))
 
-const open = (path: string, state?: object) => navigate(path, { replace: true, state })
+/** An effect can still run after the user has gone to another screen, and must not bring them back. */
+function open(path: string, state?: object): void {
+  if (location.hash.startsWith('#/counter')) navigate(path, { replace: true, state })
+}
 
 const ifKnown = (eventId: string | null | undefined) =>
   eventId && useEvents.getState().byId.has(eventId) ? eventId : undefined

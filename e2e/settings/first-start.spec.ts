@@ -74,6 +74,13 @@ test('row 29: a German venue sets up its till, sells to an English customer, and
     await expect(page.getByRole('button', { name: 'Verkaufsbereit' })).toBeVisible()
   })
 
+  await test.step('a translation makes English the venue’s second language', async () => {
+    await find('Sprachen', /Verwaltung → /)
+    await page.getByLabel('Ihre Bezeichnungen: English').fill('Vollpreis = Full price')
+    await page.getByRole('button', { name: 'Speichern', disabled: false }).click()
+    await expect(page.getByText('Gespeichert. Es gilt an jeder Kasse.')).toBeVisible()
+  })
+
   await test.step('an event entered in German formats', async () => {
     await find('neue Produktion', /Veranstaltung anlegen/)
     await field('Beginn').fill('morgen 19.30 Uhr')

@@ -10,9 +10,9 @@ const today = recordedAt.slice(0, 10)
 const shows = [
   ['Glasshouse Riot', 19, 0.14, 'The Hollow Pilots', 0.41],
   ['The Salt Road', 2, 0.55, 'A Winter Crossing', 0.67],
-  ['Schubert After Dark', 9, 0.48, 'Bach by Candlelight', 0.5],
-  ['Night Freight', 1, 0.82, 'Late Signal', 0.71],
-  ['The Tide Tables', 33, 0.2, null, null],
+  ['Schubert After Dark', 9, 0.48, 'Tenors of the Lee', 0.5],
+  ['Night Freight', 1, 0.82, 'Slipway', 0.71],
+  ['First Drafts', 33, 0.2, null, null],
 ] as const
 
 /** The recording covers only one period, so these reports are made up, with lower sales in earlier periods. */

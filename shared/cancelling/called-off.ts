@@ -3,6 +3,7 @@ import { type Event, salesEndMs } from '../events/event'
 import type { Order, Refund, TicketLine } from '../orders/order'
 import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
+import { isThirdParty } from '../orders/payment-methods'
 
 /* How a cancelled or postponed ("called off") performance affects an order. */
 
@@ -97,7 +98,7 @@ export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =
   refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
   refunds.every(
     refund =>
-      (refund.status === 'due' && refund.method !== 'agency') ||
+      (refund.status === 'due' && !isThirdParty(refund)) ||
       refund.method === 'gift' ||
       refund.amountMinor === 0,
   )

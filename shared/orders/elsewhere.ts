@@ -1,5 +1,7 @@
 import type { OldTicket } from './old-ticket'
-import type { Order, Payment, PaymentMethod, Refund, TicketLine } from './order'
+import type { Order, TicketLine } from './order'
+
+export { dueFromThirdParty as dueFromAgency } from './payment-methods'
 
 /* Orders imported from the venue's previous system or from an agency. */
 
@@ -9,24 +11,9 @@ export const tillElsewhere = 'X00'
 /** The `oldPrice` of a ticket whose price name matches the venue's own. */
 export const asListed = 'listed'
 
-/** Payment methods for money that did not pass through a till's drawer, card terminal or account. */
-export const methodsElsewhere = ['before', 'agency'] as const satisfies PaymentMethod[]
-
+/** Whether an import recorded this payment. The audit uses this rather than the traits that it checks. */
 export const isElsewhere = ({ method }: { method: string }): boolean =>
-  methodsElsewhere.some(candidate => candidate === method)
-
-export const wasPaidElsewhere = ({ payments }: Pick<Order, 'payments'>): boolean => payments.some(isElsewhere)
-
-const byAgency = (money: readonly (Payment | Refund)[]): number =>
-  money.reduce((all, payment) => all + (payment.method === 'agency' ? payment.amountMinor : 0), 0)
-
-/** The amount that an agency has taken for an order, net of its refunds. */
-export const withAgencyMinor = ({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number =>
-  byAgency(payments) - byAgency(refunds.filter(refund => refund.status !== 'due'))
-
-/** The refunds that an agency still has to pay for a cancelled performance. */
-export const dueFromAgency = ({ refunds }: Pick<Order, 'refunds'>): Refund[] =>
-  refunds.filter(refund => refund.status === 'due' && refund.method === 'agency')
+  method === 'before' || method === 'agency'
 
 /** Long numbers are printed in groups, and scanned without the spaces or hyphens. */
 export const withoutGaps = (code: string): string =>
@@ -89,16 +76,3 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
     {}
   return code ? tickets.filter(ticket => ticket.code === code) : []
 }
-
-/** The method for a refund due. Undefined if the original payment method is unknown. */
-export const dueWay = ({
-  method,
-  cameBefore,
-}: {
-  method: PaymentMethod
-  cameBefore?: boolean | undefined
-}): PaymentMethod | undefined => (cameBefore ? undefined : method)
-
-/** Whether any of these refunds due would be paid by a method other than the original payment method. */
-export const isOtherWay = (due: readonly Refund[], way: PaymentMethod | undefined): boolean =>
-  way !== undefined && due.some(refund => (dueWay(refund) ?? way) !== way)

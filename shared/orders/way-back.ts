@@ -1,30 +1,16 @@
 import { isCalledOff } from '../cancelling/called-off'
-import { withAgencyMinor } from './elsewhere'
 import { entriesOf, withEntries } from './entries'
 import { addFunding, allocate, Balances, within } from './entries/balances'
-import { owedBy } from './entries/book'
 import type { Funding } from './entries/entry'
-import type { Order, Payment, Place, Refund } from './order'
+import type { Order, Payment, PaymentMethod, Place, Refund } from './order'
 import { isSamePlace, keptLines } from './order-rules'
+import { dueWay, heldByThirdPartyMinor, isThirdParty, owedBy, owedFor, traitsOf } from './payment-methods'
 import { ticketIdOf } from './ticket-id'
 
-/** A refund method. A refund to a gift card credits the card. */
-type RefundDestination =
-  | { method: 'cash' }
-  | { method: 'card' }
-  | { method: 'transfer' }
-  | { method: 'gift'; code: string }
-
-/** The refund method that matches the original payment. */
-export function wayBack({ method, reference }: Payment | Refund): RefundDestination {
-  if (method === 'gift') return { method, code: reference ?? '' }
-  return { method: method === 'card' || method === 'transfer' ? method : 'cash' }
-}
-
-interface RefundShare<To = RefundDestination> {
-  to: To
-  amountMinor: number
-  cameBefore?: true
+/** How the venue refunds a payment: by the same method if it can, and otherwise in cash. */
+export function wayBack(paid: Pick<Payment, 'method' | 'reference'>) {
+  const { refundTo: method = 'cash' } = traitsOf(paid)
+  return method === 'gift' ? { method, code: paid.reference ?? '' } : { method }
 }
 
 /** What a refund is for. A refund of deposits is for nothing. */
@@ -36,7 +22,7 @@ export interface Returned {
   isExchange?: boolean
 }
 
-/** Splits a refund over the payments that funded what is being returned. */
+/** Splits a refund over the payments that funded what is being returned. A free ticket's refund is a zero amount in cash. */
 function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isExchange }: Returned) {
   const order = withEntries(stored)
   const balances = new Balances(order.entries ?? [])
@@ -49,7 +35,7 @@ function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isE
   const funding = allocate(dueMinor, paymentIds, ...limits)
   // Several payments share an id if they stand for the gift card that paid for a rebooked order. They are refunded in turn.
   const refunded = addFunding({ ...balances.received }, balances.refundable, -1)
-  return order.payments.flatMap(payment => {
+  const shares = order.payments.flatMap(payment => {
     const { paymentId } = payment
     const goneMinor = Math.min(payment.amountMinor, refunded[paymentId] ?? 0)
     const amountMinor = Math.min(funding[paymentId] ?? 0, payment.amountMinor - goneMinor)
@@ -57,31 +43,22 @@ function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isE
     addFunding(funding, { [paymentId]: amountMinor }, -1)
     return amountMinor > 0 ? { payment, amountMinor } : []
   })
+  return shares.length > 0 ? shares : [{ payment: { method: 'cash' as const }, amountMinor: 0 }]
 }
 
-const toOwnMethod = ({ payment, amountMinor }: ReturnType<typeof sharesOf>[number]): RefundShare => ({
-  to: wayBack(payment),
-  amountMinor,
-  ...(payment.method === 'before' && { cameBefore: true }),
-})
+/** How the venue refunds `dueMinor` to a customer at the counter. */
+export const waysBack = (order: Order, dueMinor: number, returned: Returned) =>
+  sharesOf(order, dueMinor, returned).map(({ payment, amountMinor }) => ({
+    to: wayBack(payment),
+    amountMinor,
+  }))
 
-/** The refund of a free ticket is a single zero amount. */
-const orNothing = <To>(shares: RefundShare<To>[]): RefundShare<To | RefundDestination>[] =>
-  shares.length > 0 ? shares : [{ to: { method: 'cash' }, amountMinor: 0 }]
-
-/** How the venue refunds `dueMinor` to a customer at the counter. Money that was taken elsewhere is refunded in cash. */
-export const waysBack = (order: Order, dueMinor: number, returned: Returned): RefundShare[] =>
-  orNothing(sharesOf(order, dueMinor, returned).map(toOwnMethod))
-
-/** Like `waysBack`, but money that an agency took is refunded by that agency. */
+/** Like `waysBack`, but money that a third party holds is refunded by that party. `owed` records a share as a refund due. */
 export const waysOwed = (order: Order, dueMinor: number, returned: Returned) =>
-  orNothing<RefundDestination | { method: 'agency' }>(
-    sharesOf(order, dueMinor, returned).map(share =>
-      share.payment.method === 'agency'
-        ? { to: { method: 'agency' }, amountMinor: share.amountMinor }
-        : toOwnMethod(share),
-    ),
-  )
+  sharesOf(order, dueMinor, returned).map(({ payment, amountMinor }) => {
+    const { refundedBy } = traitsOf(payment)
+    return { to: refundedBy ? { method: refundedBy } : wayBack(payment), amountMinor, owed: owedFor(payment) }
+  })
 
 /** The payments that a refund draws on. */
 export function paymentsBehind(order: Order, { refundId }: Refund): Payment[] {
@@ -107,16 +84,17 @@ export const isDueToCard = (order: Order, payment: Payment): boolean =>
   payment.method === 'card' && dueFor(order, payment).some(refund => isCalledOff(order, refund))
 
 /**
- * The refunds due that will be paid by `method`. For an agency, this is only as many as its money covers. With
- * `onlyBefore`, payments made at the venue keep their original method.
+ * The refunds due that will be paid by `method`, and whether that departs from a known original method. A third party
+ * pays only as many as its money covers. With `onlyUnknown`, the refunds whose method is known keep it.
  */
-export function goingBy(
-  order: Pick<Order, 'payments' | 'refunds'>,
-  due: readonly Refund[],
-  method: string | undefined,
-  onlyBefore = false,
-): Refund[] {
-  if (method !== 'agency') return due.filter(refund => method && (refund.cameBefore || !onlyBefore))
+export function payoutOf(order: Order, due: readonly Refund[], method?: PaymentMethod, onlyUnknown = false) {
+  if (!method) return { diverted: [], isOtherWay: false }
   const upTo = (n: number) => due.slice(0, n + 1).reduce((all, refund) => all + refund.amountMinor, 0)
-  return due.filter((_, n) => n === 0 || upTo(n) <= withAgencyMinor(order))
+  const diverted = due.filter((refund, n) =>
+    isThirdParty({ method })
+      ? n === 0 || upTo(n) <= heldByThirdPartyMinor(order)
+      : !onlyUnknown || !dueWay(refund),
+  )
+  const isOtherWay = (onlyUnknown ? diverted : due).some(refund => (dueWay(refund) ?? method) !== method)
+  return { diverted, isOtherWay }
 }

@@ -34,3 +34,4 @@ export const refundMethod = z.discriminatedUnion('method', [
   z.strictObject({ method: z.literal('donation') }),
   z.strictObject({ method: z.literal('agency') }),
 ])
+export type RefundMethod = z.infer<typeof refundMethod>

@@ -1,9 +1,8 @@
 import type { ApiKey } from '#shared/api/api-keys'
-import type { ApiOrder } from '#shared/api/http/order'
+import { type ApiOrder, paidWith, refundedWith } from '#shared/api/http/order'
 import { forOldDate } from '#shared/cancelling/called-off'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
-import { isElsewhere } from '#shared/orders/elsewhere'
-import type { Order, Payment, PaymentMethod, Refund } from '#shared/orders/order'
+import type { Order, Payment, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
 import { paymentBehind, shopThatPays } from '#shared/orders/shop-money'
@@ -49,7 +48,7 @@ export async function shownOrder(
     postponedEventIds: eventIds.filter(isPostponed),
     payments: order.payments.map(payment => ({
       ...withoutGiftCode(payment),
-      method: knownWay(payment.method === 'donation' ? 'other' : payment.method),
+      method: paidWith.safeParse(payment.method).data ?? 'other',
     })),
     refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }
@@ -57,12 +56,8 @@ export async function shownOrder(
 
 const shownRefund = (order: Order, key: ApiKey, refund: Refund): ApiOrder['refunds'][number] => ({
   ...withoutGiftCode(refund),
-  method: knownWay(refund.method),
+  method: refundedWith.safeParse(refund.method).data ?? 'other',
   status: refund.status ?? 'paid',
   isYours: shopThatPays(order, refund) === key.name,
   paymentId: paymentBehind(order, refund)?.paymentId,
 })
-
-/** API clients only know the payment methods of the release they were written for. */
-const knownWay = <Way extends PaymentMethod>(method: Way) =>
-  (isElsewhere({ method }) ? 'other' : method) as Exclude<Way, 'before' | 'agency'> | 'other'

@@ -11,9 +11,9 @@ import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/co
 import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
-import { dueWay } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
+import { owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
 import { waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
@@ -178,26 +178,16 @@ function rowOf(
   const lost = (some: CancellationLoss[]) => sum(some.map(loss => Math.max(1, loss.lines.length)))
   const money = [
     ...waysOwed(order, isDoubleSale ? order.totalMinor : wouldGetMinor(party), { lines }).map(
-      ({ to, amountMinor, cameBefore }): MoneyPart => ({
-        method: dueWay({ method: to.method, cameBefore }) ?? 'before',
-        amountMinor,
-        state: 'taken',
-      }),
+      ({ owed, amountMinor }): MoneyPart => ({ method: owedBy(owed), amountMinor, state: 'taken' }),
     ),
     ...losses
       .flatMap(loss => loss.refunds)
-      .map(
-        ({ method, amountMinor, status, cameBefore }): MoneyPart =>
-          status === 'due'
-            ? {
-                method: dueWay({ method, cameBefore }) ?? 'before',
-                amountMinor,
-                state: 'due',
-                ...paymentBy(order, method),
-                ...(shop && method !== 'cash' && { shop }),
-              }
-            : { method, amountMinor, state: 'paid' },
-      ),
+      .map((refund): MoneyPart => {
+        const { method, amountMinor, status } = refund
+        if (status !== 'due') return { method, amountMinor, state: 'paid' }
+        const payer = { ...paymentBy(order, method), ...(shop && method !== 'cash' && { shop }) }
+        return { method: owedBy(refund), amountMinor, state: 'due', ...payer }
+      }),
   ].filter(isSomething)
   return {
     orderId: order.orderId,

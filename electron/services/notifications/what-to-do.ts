@@ -6,9 +6,9 @@ import { catalogues } from '#shared/languages/all'
 import { movesOf } from '#shared/moves/moved-tickets'
 import type { NewsOf, NotificationContent } from '#shared/notifications/news'
 import { depositedMinor } from '#shared/orders/deposits'
-import { dueFromAgency, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
 import { isSomething, keptLines } from '#shared/orders/order-rules'
+import { dueFromThirdParty, isThirdParty, thirdPartyOf } from '#shared/orders/payment-methods'
 import { shopThatPays, shopThatTook } from '#shared/orders/shop-money'
 import { wayBack } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
@@ -37,7 +37,7 @@ export function whatToDo(
         : []
       if (paysOtherDate(order, refund)) return text.otherDate(money(order, [refund]))
       if (refund.method === 'donation') return text.donated(money(order, [refund]))
-      if (refund.method === 'agency') return text.byAgency(money(order, [refund]), order.sellerName)
+      if (isThirdParty(refund)) return text.byAgency(money(order, [refund]), order.sellerName)
       // When refunds share a new gift card, the first one carries the card's full amount.
       const isOnNewCard = paid.some(one => one.newGiftMinor && one.reference === refund.reference)
       return isOnNewCard ? newGift : text.ways[wayBack(refund).method](money(order, [refund]))
@@ -66,7 +66,7 @@ export function whatToDo(
       ? text.depositStays(order.number, money(order, [deposit]))
       : text.nothingPaid(order.number)
     if (due.length === 0) return { facts: paid.length > 0 ? facts : [nothingDue] }
-    const byAgency = amountOf(dueFromAgency(order).filter(refund => refunds.includes(refund)))
+    const byAgency = amountOf(dueFromThirdParty(order).filter(refund => refunds.includes(refund)))
     if (byAgency === amountOf(due))
       return {
         facts: [...facts, text.ofOrder(order.number, text.byAgency(money(order, due), order.sellerName))],
@@ -99,7 +99,7 @@ export function whatToDo(
     const isReserved = order.status === 'reserved' && !order.invoice
     const stands = (isReserved ? text.reservationMoved : text.staysValid)(order.number)
     if (amountMinor === 0) return { facts: [stands], advice: text.cannotCome }
-    if (withAgencyMinor(order) > 0) return { facts: [stands], advice: text.askAgency(order.sellerName) }
+    if (thirdPartyOf(order)) return { facts: [stands], advice: text.askAgency(order.sellerName) }
     return {
       facts: [`${stands} ${text.mayHaveBack(money(order, [{ amountMinor }]))}`],
       advice: isPaidAtShop(order) ? text.askShopBeforeDoors : text.chooseBeforeDoors(choices(event)),
@@ -122,7 +122,7 @@ export function whatToDo(
         : []),
       ...(hasReturned ? [text.returned(keptLines(order).length)] : []),
     ]
-    const byAgency = dueFromAgency(order).filter(refund => refunds.includes(refund))
+    const byAgency = dueFromThirdParty(order).filter(refund => refunds.includes(refund))
     if (isDue && byAgency.length === refunds.length)
       return { facts: [...facts, text.byAgency(money(order, byAgency), order.sellerName)] }
     const isShops = refunds

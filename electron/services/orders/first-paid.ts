@@ -1,6 +1,7 @@
 import { amountOf } from '#shared/drawers/figures'
 import { withEntries } from '#shared/orders/entries/index'
 import type { Order, Payment } from '#shared/orders/order'
+import { owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
@@ -26,9 +27,7 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     payment.method === 'gift' && payment.reference === code
   const carried = earlier.refunds
     .filter(isOfCard)
-    .flatMap(({ dueBy, cameBefore, amountMinor }) =>
-      dueBy ? { method: cameBefore ? 'before' : dueBy, amountMinor } : [],
-    )
+    .flatMap(refund => (refund.dueBy ? { method: owedBy(refund), amountMinor: refund.amountMinor } : []))
   const spent = order.payments.filter(isOfCard)
   // A card that has paid for more than the transferred amount has become an ordinary gift card.
   if (amountOf(spent) - amountOf(order.refunds.filter(isOfCard)) > amountOf(carried)) return [payment]

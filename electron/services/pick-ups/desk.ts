@@ -1,8 +1,8 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { traitsOf } from '#shared/orders/payment-methods'
 import { isToHandOut } from '#shared/pick-ups/pick-up'
 import { instantOf } from '../../platform/clock'
 import { requireUnlocked } from '../../terminal/require-unlocked'
@@ -61,7 +61,7 @@ export function createDesk(
           leftAt: instantOf(clock),
           // Only tickets known to have been printed go back into an envelope.
           printed:
-            now.collected?.asPdf || (wasPaidElsewhere(order) && !now.collected)
+            now.collected?.asPdf || (order.payments.some(paid => traitsOf(paid).isExternal) && !now.collected)
               ? now.printed
               : ticketsHash(parts, order),
         }

@@ -5,8 +5,8 @@ import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/co
 import { amountOf } from '#shared/drawers/figures'
 import { seeksSeat } from '#shared/halls/typed-seat'
 import type { ExportWords } from '#shared/languages/index'
-import { isElsewhere } from '#shared/orders/elsewhere'
 import { isTypedNumber } from '#shared/orders/numbers'
+import { traitsOf } from '#shared/orders/payment-methods'
 import { sum } from '#shared/orders/worth'
 import { inCash } from '../../stores/terminal'
 import { type AffectedPartyRow, byPerson, hasTick, partsOf } from './people'
@@ -108,7 +108,7 @@ export function sumsOf({ event, parties }: Concerned) {
     ),
     bankMinor: amountOf(open.filter(goesByBank)),
     giftMinor: amountOf(open.filter(refund => refund.method === 'gift')),
-    elsewhereMinor: amountOf(open.filter(isElsewhere)),
+    elsewhereMinor: amountOf(open.filter(refund => traitsOf(refund).isExternal)),
     paidMinor: amountOf(money) - amountOf(open),
   }
 }

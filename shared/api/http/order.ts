@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { id, nameId } from '../../base/ids'
 import { amountMinor, currency } from '../../base/money'
 import { instant } from '../../events/event'
-import { methodsElsewhere } from '../../orders/elsewhere'
 import { paymentMethod, payment as storedPayment, ticketLine } from '../../orders/order'
 import { orderState } from '../../orders/order-states'
 
@@ -27,10 +26,23 @@ export const ticket = z
   .describe('`priceMinor` is the price before vouchers, excluding the fee.')
   .meta({ title: 'Ticket' })
 
+/** API clients know only these methods, so any other is shown as `other`. */
+export const refundedWith = paymentMethod.extract([
+  'cash',
+  'card',
+  'voucher',
+  'gift',
+  'invoice',
+  'transfer',
+  'donation',
+  'other',
+])
+export const paidWith = refundedWith.exclude(['donation'])
+
 export const payment = z
   .object({
     ...storedPayment.pick({ paymentId: true, status: true, amountMinor: true, at: true }).shape,
-    method: paymentMethod.exclude(['donation', ...methodsElsewhere]),
+    method: paidWith,
     reference: z.string().optional(),
   })
   .meta({ title: 'Payment' })
@@ -47,7 +59,7 @@ const refund = z
       .describe(
         'The payment that the shop refunds. Once the refund is paid, this is only present if the shop took a single payment.',
       ),
-    method: paymentMethod.exclude(methodsElsewhere),
+    method: refundedWith,
     amountMinor,
     at: instant,
     reference: z.string().optional(),

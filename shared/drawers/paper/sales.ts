@@ -1,4 +1,5 @@
 import { taxIn } from '../../orders/order-rules'
+import { thirdPartyMinor } from '../../orders/payment-methods'
 import { amountOf, merged, tallied } from '../figures'
 import type { Closing, ShiftReportSection } from '../report'
 import type { DocumentLine, DocumentSection } from './model'
@@ -47,7 +48,7 @@ export function salesSections(figures: ShiftReportSection, writer: DrawerDocumen
   const donations = goods.filter(({ kind }) => kind === 'donation')
   const gifts = figures.money.filter(({ method }) => method === 'gift')
   const [giftMinor, creditedMinor] = [amountOf(gifts), amountOf(gifts.filter(({ way }) => way === 'out'))]
-  const agencyMinor = amountOf(figures.money.filter(({ method }) => method === 'agency'))
+  const agencyMinor = thirdPartyMinor(figures.money)
   return section(text.sales, [
     ...tally(text.ticketsSold, sold(tickets)),
     ...tally(text.ticketsBack, back(tickets)),

@@ -1,5 +1,6 @@
 import type { Exchange, Order, Payment, Refund, TicketLine } from '../order'
 import { goodsMinor, taxIn } from '../order-rules'
+import { owedBy } from '../payment-methods'
 import { rateOn } from '../taxes'
 import { ticketIdOf } from '../ticket-id'
 import { nothing, refundParts, sum, type Worth, worthIn, worthOf } from '../worth'
@@ -12,9 +13,6 @@ export type Occasion = Pick<OrderEntry, 'step' | 'at'>
 
 type Subject = Pick<OrderEntry, 'ticket' | 'item' | 'refund'>
 type Amounts = Pick<Worth, 'paidMinor'> & Partial<Worth>
-
-/** The payment method that a refund was due to, regardless of how it was eventually paid. */
-export const owedBy = ({ dueBy, method, cameBefore }: Refund) => (cameBefore ? 'before' : (dueBy ?? method))
 
 /** The rules for turning what happens to an order into entries. Each method appends to `entries`. */
 export class OrderBook {

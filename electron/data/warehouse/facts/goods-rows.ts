@@ -1,5 +1,6 @@
 import { depositFlowsOf, goodsDebtsOf, goodsFlowsOf } from '#shared/orders/flows'
 import type { Order } from '#shared/orders/order'
+import { traitsOf } from '#shared/orders/payment-methods'
 import type { DepositRow, GoodsRow } from '../schema/books'
 import { countedStepOf, type MomentOf, momentIn, sellerOf, shiftOf, stepOf, tillOf } from './occasions'
 
@@ -37,7 +38,9 @@ function occasionOf(
 ) {
   const step = countedStepOf(order, done.operationId)
   // Money taken in the previous system belongs to no shift, not even the one that takes the balance.
-  const shift = done.method === 'before' ? undefined : shiftOf(order, stepOf(order, done.operationId))
+  const shift = traitsOf({ method: done.method ?? '' }).isBookedAlready
+    ? undefined
+    : shiftOf(order, stepOf(order, done.operationId))
   const { at, ...when } = momentIn(shift, done.at, momentOf)
   const who = { terminal_id: tillOf(order, step), seller: sellerOf(order, step) }
   return { order_id: order.orderId, currency: order.currency, happened_at: at, ...when, ...who }

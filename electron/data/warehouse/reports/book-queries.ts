@@ -1,7 +1,6 @@
 import { actorOf } from '#shared/api/api-keys'
-import { methodsElsewhere } from '#shared/orders/elsewhere'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
-import { lines } from './transfers'
+import { lines, methodIs } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
 
@@ -63,7 +62,7 @@ export const bookQueries = {
     SELECT shift, terminal_id, coalesce(name, terminal_id), method, sum(amount_minor + rounding_minor)
     FROM (${takenAt}) LEFT JOIN terminals USING (terminal_id)
     WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE AND amount_minor <> 0
-      AND method <> 'donation' AND NOT (method IN (${quoted(methodsElsewhere)}) AND amount_minor > 0)
+      AND method <> 'donation' AND NOT (${methodIs('isExternal')} AND amount_minor > 0)
     GROUP BY ALL ORDER BY ALL`,
   'cash-without-shift': `
     SELECT day, sum(amount_minor + rounding_minor) FROM (${takenAt})

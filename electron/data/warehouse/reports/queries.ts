@@ -11,6 +11,7 @@ import { receivableQueries } from './receivable-queries'
 import { dateStatus, runConditions } from './run-places'
 import { type Query, type RunName, runQueries } from './run-queries'
 import { statementQueries } from './statement-queries'
+import { methodIs } from './transfers'
 import { typeNames } from './type-names'
 import { upcomingQuery } from './upcoming-query'
 import { yieldQueries } from './yield-queries'
@@ -214,7 +215,7 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   received: `
     SELECT method, times, if(is_money, gross, 0), if(is_money, refunds, 0), if(is_money, net, 0), if(is_money, 0, net)
     FROM (
-      SELECT *, method NOT IN ('gift', 'voucher', 'donation', 'before', 'agency') AS is_money
+      SELECT *, NOT ${methodIs('bringsNoMoney')} AS is_money
       FROM (${byMethod('(FROM chosen_payments UNION ALL FROM chosen_strays)')}) AS own(method, times, gross, refunds, net))
     ORDER BY is_money DESC, net DESC, method`,
   'by-goods': `

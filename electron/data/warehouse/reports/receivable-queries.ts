@@ -2,6 +2,7 @@ import type { ReportFilter } from '#shared/reports/contract'
 import { agencySales } from '#shared/reports/receivable-reports'
 import { buyerToday } from './buyer-today'
 import { ahead } from './occupancy-queries'
+import { methodIs } from './transfers'
 
 /** An order counts in full if any of its tickets is for one of the filter's performances. */
 const isChosen = ({ productionId, eventId, eventIds, eventType }: ReportFilter) =>
@@ -28,7 +29,7 @@ export const receivableQueries = {
     UNION ALL
     SELECT NULL, orders.seller, '${agencySales}', NULL, NULL, NULL, 0, sum(amount_minor)
     FROM payments JOIN orders USING (order_id)
-    WHERE method = 'agency' AND orders.currency = $currency AND ${isChosen(filter)}
+    WHERE ${methodIs('refundedBy')} AND orders.currency = $currency AND ${isChosen(filter)}
     GROUP BY orders.seller HAVING sum(amount_minor) <> 0
     ORDER BY 5 NULLS LAST, 8 DESC, 4, 2`,
   advance: `

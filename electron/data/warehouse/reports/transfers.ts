@@ -1,24 +1,20 @@
-import type { PaymentMethod } from '#shared/orders/order'
-import { type Account, accountNames } from '#shared/reports/accounts'
+import { paymentMethods } from '#shared/orders/payment-methods'
+import { accountNames } from '#shared/reports/accounts'
 
 /*
- * The account for each payment method; see docs/office/accounting.md for the rules. Every transaction is a transfer
+ * The transfers between accounts; see docs/office/accounting.md for the rules. Every transaction is a transfer
  * between two accounts, so each day balances. An order's money goes to `deposits` first and from there to whatever it
  * pays for, so `deposits` holds only unallocated money. Sales made in the venue's previous system belong in that system's
  * accounts and are excluded. A deposit taken in that system becomes a liability here, booked against other money.
  */
 
-const accountByMethod: Partial<Record<PaymentMethod, Account>> = {
-  cash: 'cash',
-  card: 'card',
-  transfer: 'bank',
-  gift: 'giftsOwed',
-  donation: 'donations',
-  agency: 'agencies',
-}
-const ofMethod = `CASE method ${Object.entries(accountByMethod)
-  .map(([method, account]) => `WHEN '${method}' THEN '${account}'`)
+const ofMethod = `CASE method ${Object.entries(paymentMethods)
+  .map(([method, { account }]) => `WHEN '${method}' THEN '${account}'`)
   .join(' ')} ELSE 'otherMoney' END`
+
+/** The SQL condition that a payment's method has a trait. */
+export const methodIs = (trait: keyof (typeof paymentMethods)['cash']) =>
+  `method IN (${Object.entries(paymentMethods).flatMap(([method, traits]) => (traits[trait] ? `'${method}'` : []))})`
 
 /** Each field is an SQL expression, except that the accounts can also be plain names. */
 interface Transfer {
@@ -177,7 +173,7 @@ export const lines = (since?: string) => `
           FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
-        FROM payments WHERE method <> 'before' OR cause = 'deposits' GROUP BY ALL),
+        FROM payments WHERE NOT ${methodIs('isBookedAlready')} OR cause = 'deposits' GROUP BY ALL),
       cash_taken AS (
         SELECT shift, currency, sum(amount_minor + rounding_minor) AS taken FROM paid WHERE method = 'cash' GROUP BY ALL),
       transfers AS (${transfers.map(selecting).join(' UNION ALL ')}),

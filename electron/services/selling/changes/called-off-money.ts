@@ -1,8 +1,8 @@
 import { canPayAgain, dueCalledOff } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import { amountOf } from '#shared/drawers/figures'
-import { dueFromAgency } from '#shared/orders/elsewhere'
 import type { Order, Refund } from '#shared/orders/order'
+import { dueFromThirdParty, isThirdParty } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
@@ -21,7 +21,7 @@ export const toGiftCardPlan =
       due: requireSome(order, dueCalledOff(order)),
       spendsMinor: 0,
     }),
-    isOtherWay: dueFromAgency(order).length > 0,
+    isOtherWay: dueFromThirdParty(order).length > 0,
   })
 
 export interface Rebooking {
@@ -70,7 +70,7 @@ export const paidByBankPlan =
     const due = requireSome(
       order,
       dueCalledOff(order).filter(
-        refund => lostIn.includes(refund.operationId) && !['cash', 'agency'].includes(refund.method),
+        refund => lostIn.includes(refund.operationId) && refund.method !== 'cash' && !isThirdParty(refund),
       ),
     )
     const paid = paying(order, due, refund => asPaid(refund, by, numbers, { method: 'transfer', reference }))
@@ -83,7 +83,7 @@ export const paidByAgencyPlan =
   (order, numbers) => {
     const due = requireSome(
       order,
-      dueFromAgency(order).filter(refund => lostIn.includes(refund.operationId)),
+      dueFromThirdParty(order).filter(refund => lostIn.includes(refund.operationId)),
     )
     return { ...paying(order, due, refund => asPaid(refund, by, numbers)), isUnattended: true }
   }

@@ -1,7 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
-import { isOtherWay } from '#shared/orders/elsewhere'
 import type { Refund } from '#shared/orders/order'
-import { goingBy } from '#shared/orders/way-back'
+import { payoutOf } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/etcd/model'
 import type { Seller } from '../seller'
 import { asPaid, creditOf } from './refunds'
@@ -12,8 +11,8 @@ import type { RefundMethod } from './tenders'
  * Records that refunds due have been paid. If `only` names a step, just that step's card refunds are recorded.
  *
  * If `only` is the order's own id, it selects the card charges for a sale that was never completed, which are always
- * refunded to the card. Other refunds use the method `to`, if given. `onlyBefore` limits `to` to money taken by the
- * previous system.
+ * refunded to the card. Other refunds use the method `to`, if given. `onlyBefore` limits `to` to refunds whose
+ * original method is unknown.
  */
 export function paidBackPlan(
   connection: Connection,
@@ -36,7 +35,7 @@ export function paidBackPlan(
     const payments = order.payments.map(payment =>
       charged.includes(payment) ? { ...payment, status: 'refunded' as const } : payment,
     )
-    const diverted = goingBy(order, due, to?.method, onlyBefore)
+    const { diverted, isOtherWay } = payoutOf(order, due, to?.method, onlyBefore)
     const refunds = order.refunds.map(refund =>
       isMeant(refund) ? asPaid(refund, by, numbers, diverted.includes(refund) ? to : undefined) : refund,
     )
@@ -45,7 +44,7 @@ export function paidBackPlan(
       order: { ...order, payments, refunds },
       action: 'paid-back',
       detail: { amountMinor, currency: order.currency },
-      isOtherWay: isOtherWay(onlyBefore ? diverted : due, to?.method),
+      isOtherWay,
       others: await creditOf(
         connection,
         order,

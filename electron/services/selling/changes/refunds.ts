@@ -2,9 +2,9 @@ import { isManualTicketDueBack } from '#shared/cancelling/called-off'
 import { keptGoods, leftForTicketsMinor } from '#shared/codes/goods'
 import { Refusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
-import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
+import { canBeVoided, heldByThirdPartyMinor, thirdPartyOf } from '#shared/orders/payment-methods'
 import { wayBack, waysBack, waysOwed } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/etcd/model'
 import { asFirstPaid } from '../../orders'
@@ -36,9 +36,9 @@ export function requireLeft(order: Order, askedMinor: number, worthMinor = asked
     throw new Refusal('REFUND_TOO_HIGH', { askedMinor, atMostMinor, currency: order.currency })
 }
 
-/** @throws Refusal `REFUND_TOO_HIGH` if a step would require an agency to refund more than it holds for the order */
-export function requireAgencyHas(before: Order, after: Order): void {
-  const [atMostMinor, leftMinor] = [withAgencyMinor(before), withAgencyMinor(after)]
+/** @throws Refusal `REFUND_TOO_HIGH` if a step would require a third party to refund more than it holds for the order */
+export function requireThirdPartyHas(before: Order, after: Order): void {
+  const [atMostMinor, leftMinor] = [heldByThirdPartyMinor(before), heldByThirdPartyMinor(after)]
   if (leftMinor < 0)
     throw new Refusal('REFUND_TOO_HIGH', {
       askedMinor: atMostMinor - leftMinor,
@@ -83,7 +83,7 @@ export function refundPlan(
     const amountMinor = step.amountMinor + goodsMinor(goods)
     const returned = { lines, goods: step.goods }
     const back =
-      to?.method === 'agency' && withAgencyMinor(order) > 0
+      to && to.method === thirdPartyOf(order)
         ? waysOwed(order, amountMinor, returned)
         : to
           ? [{ to, amountMinor }]
@@ -114,7 +114,7 @@ export function voidPlan(
   return async (order, numbers): Promise<StepPlan> => {
     const isDueBack = isManualTicketDueBack(order)
     const { payments } = await asFirstPaid(connection, order)
-    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || wasPaidElsewhere({ payments }))
+    if ((order.refunds.length > 0 && !isDueBack) || order.exchanges || !canBeVoided(payments))
       throw notPlain(order)
     const captured = payments.filter(({ status }) => status === 'captured')
     // Entering a manual ticket did not charge a card, so voiding it does not refund one.

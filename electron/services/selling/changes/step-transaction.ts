@@ -20,7 +20,7 @@ import { summaryOfStep } from '../journal/sale-summaries'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
 import { withAsked } from './asked-cards'
-import { requireAgencyHas } from './refunds'
+import { requireThirdPartyHas } from './refunds'
 import { giftsChanged } from './sold-gifts'
 import {
   merged,
@@ -72,7 +72,7 @@ export async function planned(
       return numberText(terminalId, 'receipt', sequences.lastReceipt)
     },
   })
-  requireAgencyHas(before.order, step.order)
+  requireThirdPartyHas(before.order, step.order)
   const { isLate = false, isOtherWay = false } = step
   const given = { ...givenBetween(before.order, step.order), isLate, isOtherWay }
   const approval = approvalOf(by, step.action, given)

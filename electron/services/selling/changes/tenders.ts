@@ -1,13 +1,12 @@
 import type { z } from 'zod'
 import { Refusal } from '#shared/contract/refusals'
 import type { Payment } from '#shared/orders/order'
-import type { collectTender, refundMethod } from '#shared/selling/tender'
+import type { collectTender } from '#shared/selling/tender'
 
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
 export type CollectionTender = z.infer<typeof collectTender>
 
-/** How a refund is paid. A refund to a gift card is added to its balance. */
-export type RefundMethod = z.infer<typeof refundMethod>
+export type { RefundMethod } from '#shared/selling/tender'
 
 /**
  * @throws Refusal `PAYMENT_WRONG` unless the tenders settle exactly `dueMinor`. `withCashRounded` checks that the cash

@@ -21,16 +21,15 @@ export async function dueBack(
   const { operationId, at } = numbers
   const parts = waysOwed(order, dueMinor, { lines })
   const refunds = parts.map(
-    ({ to, amountMinor, cameBefore }, n): Refund => ({
+    ({ to, amountMinor, owed }, n): Refund => ({
       refundId: `${operationId}.${n + 1}`,
       operationId,
       amountMinor,
       by: by.username,
       lines: [],
-      ...(cameBefore && { cameBefore }),
       ...(to.method === 'gift' || amountMinor === 0
         ? moneyBack(to, numbers)
-        : { method: to.method, status: 'due' as const, at }),
+        : { ...owed, status: 'due' as const, at }),
     }),
   )
   return { refunds, others: await creditOf(connection, order, parts) }

@@ -1,7 +1,7 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { dueWay, wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
+import { isThirdParty, mustChooseRefund, owedBy, traitsOf } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
 import { sum } from '#shared/orders/worth'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -16,10 +16,9 @@ import { steps } from './steps'
 
 /** All refunds due on an order, by payment method. Cash is rounded to the amount that will be paid. */
 function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
-  const due = [
-    ...payments,
-    ...refunds.map(refund => ({ ...refund, method: dueWay(refund) ?? ('before' as const) })),
-  ].filter(({ status }) => status === 'due' || status === 'refund-due')
+  const due = [...payments, ...refunds.map(refund => ({ ...refund, method: owedBy(refund) }))].filter(
+    ({ status }) => status === 'due' || status === 'refund-due',
+  )
   return [...new Set(due.map(refund => refund.method))].map(method => {
     const amounts = due.filter(refund => refund.method === method).map(refund => refund.amountMinor)
     return [method, sum(method === 'cash' ? amounts.map(minor => inCash(minor, currency)) : amounts)]
@@ -31,7 +30,7 @@ export const dueInCashMinor = (order: Order): number => new Map(dueByMethod(orde
 export const dueInWords = (order: Order): string =>
   dueByMethod(order)
     .map(([method, minor]) =>
-      method !== 'before'
+      traitsOf({ method }).refundTo || isThirdParty({ method })
         ? ordersText.detail.money(minor, order.currency, method)
         : formatMoney(minor, order.currency),
     )
@@ -39,11 +38,11 @@ export const dueInWords = (order: Order): string =>
 
 /**
  * Whether the refund can be paid immediately. A bank transfer, or a refund on a standalone card terminal, must be made
- * before it is recorded. Payments taken by a shop, an agency or a previous system need checking first.
+ * before it is recorded. Payments taken by anybody else need checking first.
  */
 export const leavesAtOnce = (order: Order): boolean =>
   dueFromShops(order).length === 0 &&
-  !wasPaidElsewhere(order) &&
+  !mustChooseRefund(order.payments) &&
   dueByMethod(order).every(([method]) => method === 'cash' || (method === 'card' && drivesCards()))
 
 export function payBack(order: Order): void {

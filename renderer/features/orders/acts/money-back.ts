@@ -1,6 +1,6 @@
-import { dueWay } from '#shared/orders/elsewhere'
 import { payingStep } from '#shared/orders/flows'
 import type { Order, Refund } from '#shared/orders/order'
+import { dueWay } from '#shared/orders/payment-methods'
 import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'

@@ -1,8 +1,8 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { dueWay, isOtherWay, withAgencyMinor } from '#shared/orders/elsewhere'
+import { dueWay, mustChooseRefund, owedBy, thirdPartyOf } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
-import { goingBy, wayBack } from '#shared/orders/way-back'
+import { payoutOf, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
 import { inCash } from '../../../stores/terminal'
@@ -31,29 +31,25 @@ export function MoneyBackForm({
 }: ActFormProps & { wantsOtherWay?: boolean }) {
   const { orderId, currency } = order
   const due = order.refunds.filter(({ status }) => status === 'due')
+  const isUnknown = !due.every(dueWay)
   const back = useWayBack(
     due.map(refund => ({ to: wayBack(refund), amountMinor: refund.amountMinor })),
     currency,
-    {
-      wantsOtherWay,
-      mustChoose: due.some(refund => refund.cameBefore || refund.method === 'agency'),
-      isWithAgency: withAgencyMinor(order) > 0,
-    },
+    { wantsOtherWay, mustChoose: isUnknown || mustChooseRefund(due), thirdParty: thirdPartyOf(order) },
   )
   const shop = dueFromShops(order)[0]?.shop
   const { way, to } = back
-  const onlyBefore = !wantsOtherWay && due.some(refund => refund.cameBefore)
-  const diverted = back.isUnchosen ? [] : goingBy(order, due, way, onlyBefore)
-  const supervisor = useSupervisor('paid-back', {
-    isOtherWay: isOtherWay(onlyBefore ? diverted : due, way),
-  })
+  const onlyBefore = !wantsOtherWay && isUnknown
+  const { isOtherWay, ...payout } = payoutOf(order, due, way, onlyBefore)
+  const diverted = back.isUnchosen ? [] : payout.diverted
+  const supervisor = useSupervisor('paid-back', { isOtherWay })
   const parts = [
     ...order.payments
       .filter(({ status }) => status === 'refund-due')
       .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
     ...due.map(refund => {
       const { refundId: id, amountMinor } = refund
-      const method = way && diverted.includes(refund) ? way : (dueWay(refund) ?? 'before')
+      const method = way && diverted.includes(refund) ? way : owedBy(refund)
       return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
     }),
   ]

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
-import { wasPaidElsewhere, withAgencyMinor } from '#shared/orders/elsewhere'
 import type { GoodsLine } from '#shared/orders/order'
 import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
+import { mustChooseRefund, thirdPartyOf } from '#shared/orders/payment-methods'
 import { waysBack, waysOwed } from '#shared/orders/way-back'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { goodsInShort } from '../../../sale/rules/goods'
@@ -41,12 +41,12 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const hasGoods = chosenGoods.length > 0
   const returned = { lines: chosen, goods: chosenGoods }
   const back = useWayBack(waysBack({ ...order, payments }, amountMinor, returned), currency, {
-    mustChoose: wasPaidElsewhere({ payments }),
-    isWithAgency: withAgencyMinor(order) > 0,
+    mustChoose: mustChooseRefund(payments),
+    thirdParty: thirdPartyOf(order),
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
-  const parts = way === 'agency' ? waysOwed(order, amountMinor, returned) : []
+  const parts = way && way === thirdPartyOf(order) ? waysOwed(order, amountMinor, returned) : []
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 

@@ -1,6 +1,6 @@
 import { markOf } from '#shared/drawers/shift'
-import { withAgencyMinor } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
+import { thirdPartyOf } from '#shared/orders/payment-methods'
 import { useDrawers } from '../../../stores/drawers'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -30,7 +30,7 @@ export function Parts({ parts, currency }: { parts: readonly RefundPart[]; curre
 
 /** A warning shown in every refund form if an agency took the payment. */
 export function AgencyWarning({ order }: { order: Order }) {
-  const agency = withAgencyMinor(order) > 0 && order.elsewhere?.agency
+  const agency = thirdPartyOf(order) && order.elsewhere?.agency
   return agency ? <Callout tone="warn" title={ordersText.soldByAgency(agency)} /> : null
 }
 

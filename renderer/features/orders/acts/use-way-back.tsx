@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { PaymentMethod } from '#shared/orders/order'
 import type { waysBack } from '#shared/orders/way-back'
+import type { RefundMethod } from '#shared/selling/tender'
 import { drivesCards } from '../../../stores/card-terminal'
 import { useTerminal } from '../../../stores/terminal'
 import { TextField } from '../../../ui/field'
@@ -10,10 +10,7 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { keyOf } from '../../selling/keys/keys'
 import { Choices } from './form'
 
-type RefundMethodChoice = Extract<
-  PaymentMethod,
-  'cash' | 'card' | 'gift' | 'transfer' | 'donation' | 'agency'
->
+type RefundMethodChoice = RefundMethod['method']
 const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'transfer']
 
 /**
@@ -22,12 +19,17 @@ const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'trans
  * @param wantsOtherWay default to cash, or to no method if the payment was in cash
  * @param mustChoose start with no method, because the original payment method is unknown
  * @param isDonation the money is already a donation
- * @param isWithAgency an agency holds the money and can refund it
+ * @param thirdParty the refund method of a third party that holds the money
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
   currency: string,
-  { wantsOtherWay = false, mustChoose = false, isDonation = false, isWithAgency = false } = {},
+  {
+    wantsOtherWay = false,
+    mustChoose = false,
+    isDonation = false,
+    thirdParty = undefined as RefundMethodChoice | undefined,
+  } = {},
 ) {
   const [isUnchosen, setUnchosen] = useState(
     mustChoose || (wantsOtherWay && came.every(({ to }) => to.method === 'cash')),
@@ -42,7 +44,7 @@ export function useWayBack(
   const ways: readonly RefundMethodChoice[] = [
     ...usualWays,
     ...(takesDonations && !isDonation ? (['donation'] as const) : []),
-    ...(isWithAgency ? (['agency'] as const) : []),
+    ...(thirdParty ? [thirdParty] : []),
   ]
   const [only] = came.length === 1 ? came : []
   const way = other?.way ?? only?.to.method
@@ -56,13 +58,11 @@ export function useWayBack(
   useOwnKeys({ [keyOf('card')]: () => way === 'card' || chooseWay('card') })
   const said = reference.trim()
   const to =
-    way === undefined
-      ? undefined
-      : way === 'cash' || way === 'donation' || way === 'agency'
-        ? { method: way }
-        : way === 'gift'
-          ? { method: way, code: said }
-          : { method: way, ...(said && { reference: said }) }
+    way === 'gift'
+      ? { method: way, code: said }
+      : way === 'card' || way === 'transfer'
+        ? { method: way, ...(said && { reference: said }) }
+        : way && { method: way }
   const choices = (
     <Choices<RefundMethodChoice | 'as-paid'>
       label={ordersText.method}

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { leftAsDonationMinor } from '#shared/codes/goods'
 import { restMinor } from '#shared/orders/deposits'
-import { dueWay, isElsewhere } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
 import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/orders/order'
 import {
@@ -12,6 +11,7 @@ import {
   returnedMinor,
 } from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
+import { dueWay, traitsOf } from '#shared/orders/payment-methods'
 import { taxesIn } from '#shared/orders/taxes'
 import { handedMinor, roundingIn } from '#shared/selling/cash'
 import { goodsInShort } from '../../../sale/rules/goods'
@@ -112,7 +112,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   return (
     <Row
       name={ordersText.methods[method]}
-      detail={<Details at={payment.at} isDayOnly={isElsewhere(payment)} parts={details} />}
+      detail={<Details at={payment.at} isDayOnly={traitsOf(payment).isExternal === true} parts={details} />}
       minor={amountMinor}
       currency={currency}
       tone={status === 'pending' || status === 'refund-due' ? 'text-warn' : ''}

@@ -1,11 +1,11 @@
 import { dueCalledOff, isManualTicketDueBack } from '#shared/cancelling/called-off'
 import { keptGoods } from '#shared/codes/goods'
 import { depositedMinor } from '#shared/orders/deposits'
-import { dueFromAgency, wasPaidElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
+import { canBeVoided, dueFromThirdParty } from '#shared/orders/payment-methods'
 import { allows, type StepName } from '#shared/orders/steps'
 import type { Chord } from '../../../ui/chord'
 
@@ -122,7 +122,7 @@ export function actsOf({
   const calledOff = [
     isOwed && ('money-back' as const),
     losses?.some(loss => loss.mayRebook) === true && ('other-date' as const),
-    isOwed && dueFromAgency(order).length === 0 && ('gift-card' as const),
+    isOwed && dueFromThirdParty(order).length === 0 && ('gift-card' as const),
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
   return [...calledOff, ...namesFor(order, firstPayments)].map(name => {
@@ -141,7 +141,7 @@ function namesFor(order: Order, firstPayments: Order['payments']): ActName[] {
   const { invoice, lines, status } = order
   const isKept = keptLines(order).length > 0
   const hasGoods = keptGoods(order).length > 0
-  const isVoidable = isKept ? !wasPaidElsewhere({ payments: firstPayments }) : hasGoods
+  const isVoidable = isKept ? canBeVoided(firstPayments) : hasGoods
   const acts: [name: ActName, step: StepName, applies: boolean][] = [
     ['settle', 'card-charged', openCard(order) !== undefined],
     ['paid-back', 'paid-back', dueBackMinor(order) > 0 && status !== 'paying'],

@@ -1,5 +1,4 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
-import { isElsewhere } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { FileChange } from '#shared/orders/old-ticket'
 import {
@@ -11,6 +10,7 @@ import {
   ticketsMinor,
 } from '#shared/orders/order'
 import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
+import { traitsOf } from '#shared/orders/payment-methods'
 import { sum } from '#shared/orders/worth'
 
 /** How an order began. */
@@ -88,7 +88,7 @@ function beginningOf(order: Order): TimelineItem {
       (what === 'sold' || what === 'begun') && !isListed
         ? payments.filter(isOf(orderId)).map(asFirstBooked)
         : payments
-            .filter(payment => payment.isDeposit && isElsewhere(payment))
+            .filter(payment => payment.isDeposit && traitsOf(payment).isExternal)
             .map(payment => ({
               ...payment,
               amountMinor: payment.amountMinor - sum(changes.map(change => change.depositMinor ?? 0)),

@@ -6,6 +6,7 @@ import type { Movement } from '#shared/drawers/movement'
 import { type Closing, differenceMinor } from '#shared/drawers/report'
 import { type Shift, safe } from '#shared/drawers/shift'
 import { sinceClosing, type TillTakings } from '#shared/drawers/since-closing'
+import { thirdPartyMinor } from '#shared/orders/payment-methods'
 import { sum } from '#shared/orders/worth'
 
 /** All the page's data for one business day. `taken` is in `currency`. */
@@ -159,8 +160,8 @@ export function totalsOf(day: ReconciliationDay) {
     differences.map(difference => (difference.currency === currency ? difference.minor : 0)),
   )
   return {
-    allMinor: amountOf(taken) - by('gift') - by('agency'),
-    agencyMinor: by('agency'),
+    allMinor: amountOf(taken) - by('gift') - thirdPartyMinor(taken),
+    agencyMinor: thirdPartyMinor(taken),
     giftMinor: by('gift'),
     cashMinor: by('cash'),
     cardMinor: by('card'),

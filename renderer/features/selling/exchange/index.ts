@@ -1,5 +1,5 @@
 import { navigate } from 'wouter/use-hash-location'
-import { wasPaidElsewhere } from '#shared/orders/elsewhere'
+import { mustChooseRefund } from '#shared/orders/payment-methods'
 import {
   type ExchangeInProgress,
   type ExchangeSettlement,
@@ -61,7 +61,7 @@ export function exchangeByCard(): void {
 /** Whether a refund is due and the original payment method is unknown. */
 export function mustChooseWayBack(): boolean {
   const { order } = exchangeNow() ?? {}
-  return order !== undefined && wasPaidElsewhere(order) && currentBill().totalMinor < 0
+  return order !== undefined && mustChooseRefund(order.payments) && currentBill().totalMinor < 0
 }
 
 /** Completes an exchange with nothing to pay. Any difference is refunded to the original payment method, if known. */

@@ -66,7 +66,7 @@ export function inPairs(
   for (const likeness of likenesses) {
     const keyOf = (line: TicketLine) => likeness(line)?.join(' ')
     const alike = new Map<string | undefined, TicketLine[]>()
-    for (const line of unpaired) alike.set(keyOf(line), [...(alike.get(keyOf(line)) ?? []), line])
+    for (const line of unpaired) alike.get(keyOf(line))?.push(line) ?? alike.set(keyOf(line), [line])
     alike.delete(undefined)
     for (const line of taken) {
       const predecessor = predecessors.has(line) ? undefined : alike.get(keyOf(line))?.shift()

@@ -27,7 +27,6 @@ export function writeOrder(
   after: Order | undefined,
   { isImport = false } = {},
 ): Op[] {
-  if (after && process.env.DUMP && after.lines.length < 50 && after.operations.length)
   if (after && withStepBooked(after) !== after) throw new Error(`order ${after.number} lacks entries`)
   const isKept = (entry: unknown, n: number) => isDeepStrictEqual(entry, after?.entries?.[n])
   if (!isImport && before?.entries?.every(isKept) === false)

@@ -64,6 +64,10 @@ export function withEntries(stored: Order): Order {
     )
     for (const step of inTurn([...later, ...goods.map(({ returnedIn }) => returnedIn)])) replay(step)
   }
+  for (const { paymentId, at } of payments.filter(({ status }) => status === 'refunded')) {
+    const paying = steps.find(step => step.action === 'paid-back' && step.at >= at)
+    book.payOut({ step: paying?.operationId, at: paying?.at ?? at }, paymentId)
+  }
   return { ...order, entries: book.entries }
 }
 

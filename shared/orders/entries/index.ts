@@ -30,5 +30,6 @@ export function withStepBooked(order: Order): Order {
   }
   for (const { refundId, dueSince, status } of order.refunds)
     if (dueSince && status !== 'due') book.payOut(when, refundId)
+  for (const { paymentId, status } of order.payments) if (status === 'refunded') book.payOut(when, paymentId)
   return book.entries.length > entries.length ? { ...order, entries: book.entries } : order
 }

@@ -56,6 +56,38 @@ const orderPaid: AuditRule<DecodedRecord<Order>> = {
   },
 }
 
+const orderEntries: AuditRule<DecodedRecord<Order>> = {
+  name: 'order-entries',
+  *findings({ key, value: { entries, payments, refunds } }) {
+    if (!entries) return
+    const balances = new Map<string, number>()
+    const add = (name: string, minor: number) => balances.set(name, (balances.get(name) ?? 0) + minor)
+    const isOutside = (account: string) => ['payer', 'due', 'refunded'].includes(account)
+    for (const { from, to, amountMinor, funding } of entries) {
+      add(from, -amountMinor)
+      add(to, amountMinor)
+      for (const [paymentId, minor] of Object.entries(funding))
+        add(paymentId, (Number(isOutside(from)) - Number(isOutside(to))) * minor)
+    }
+    const charges = (...statuses: string[]) => sum(payments.filter(({ status }) => statuses.includes(status)))
+    const dueMinor = sum(refunds.filter(({ status }) => status === 'due'))
+    for (const [account, recordedMinor] of [
+      ['payer', -charges('captured', 'refund-due', 'refunded')],
+      ['due', charges('refund-due') + dueMinor],
+      ['refunded', charges('refunded') + sum(refunds) - dueMinor],
+    ] as const) {
+      const balanceMinor = balances.get(account) ?? 0
+      if (balanceMinor !== recordedMinor)
+        yield { keys: [key], detail: coded.finding.balanceWrong(account, balanceMinor, recordedMinor) }
+    }
+    for (const { paymentId, amountMinor } of payments) {
+      const leftMinor = balances.get(paymentId) ?? 0
+      if (leftMinor < 0)
+        yield { keys: [key], detail: coded.finding.returnedTooMuch(amountMinor - leftMinor, amountMinor) }
+    }
+  },
+}
+
 const cashTendered: AuditRule<DecodedRecord<Order>> = {
   name: 'cash-tendered',
   *findings({ key, value: { payments } }) {
@@ -77,7 +109,7 @@ const cardWaits: AuditRule<DecodedRecord<Order>> = {
 }
 
 /** The rules checked for each order as it is read. */
-export const moneyRules = [orderTotal, orderPaid, cashTendered, cardWaits]
+export const moneyRules = [orderTotal, orderPaid, orderEntries, cashTendered, cardWaits]
 
 export const oneCurrency: AuditRule<Facts> = {
   name: 'one-currency',

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import { keyspace } from '../../../data/keyspace'
+import { put } from '../../../cluster/etcd/txn'
+import { formatVersions, keyspace } from '../../../data/keyspace'
 import { refusedWith } from '../../../tools/testing/refused'
 import { soaking } from '../../../tools/testing/seed'
 import { cash, inHundreds, newSale, type TestTerminal } from '../../../tools/testing/terminal'
@@ -44,8 +45,13 @@ describe('a group', () => {
     expect(stored?.value.length).toBeLessThan(100_000)
   }, 60_000)
 
-  it('of 2,000 is exchanged for another 2,000 in one step, repeatedly in the soak test until the order is full', async () => {
+  it('of 2,000 is exchanged twice, or in the soak until the order is full, and is then cancelled and refunded', async () => {
     await openSmallVenue(venue.keys, 5_000)
+    const { level } = keyspace.config
+    await venue.keys.txn({
+      compare: [],
+      success: [put(level.key(), level.encode({ level: formatVersions.entries }))],
+    })
     await using till = await start()
     const sale = await holdGroup(till)
     const payments = cash(2_000 * floor.adultMinor)
@@ -61,7 +67,7 @@ describe('a group', () => {
         to: { method: 'cash' as const },
       })
     }
-    for (let times = 1; times <= (soaking ? 5 : 1); times++) {
+    for (let times = 1; times <= (soaking ? 5 : 2); times++) {
       const before = order.lines
       order = await exchange()
       const kv = await venue.keys.get(keyspace.order.key(order.orderId))
@@ -76,6 +82,14 @@ describe('a group', () => {
     }
     expect(await claims()).toBe(2_000)
     if (soaking) await refusedWith('LIMIT_EXCEEDED', exchange())
+    const { orderId } = order
+    await till.selling.refundEvent(till.seller, {
+      orderId,
+      operationId: newId(),
+      eventId: smallVenue.eventId,
+    })
+    order = await till.selling.paidBack(till.seller, { orderId, operationId: newId() })
+    expect(order.entries?.at(-1)).toMatchObject({ to: 'refunded', amountMinor: 2_000 * floor.adultMinor })
   }, 300_000)
 
   it('of 2,000 is parked, recalled and dropped, each in one step', async () => {

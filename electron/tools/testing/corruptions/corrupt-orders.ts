@@ -29,6 +29,10 @@ export const corruptOrders: NamedCorruption[] = [
     }),
   ],
   [
+    'entries that omit the payment',
+    b => ({ plant: [edited(b, b.last, { entries: [] })], found: [`order-entries ${b.last}`] }),
+  ],
+  [
     'more tax than the total',
     b => ({
       plant: [edited(b, b.last, { 'taxes.0': { name: 'VAT', amountMinor: adultMinor + 1 } })],

@@ -1,5 +1,6 @@
 import { detailOf, isAction, orderActionNames } from '#shared/contract/actions'
 import type { OrderView } from '#shared/orders/find-orders'
+import { payingStep } from '#shared/orders/flows'
 import type { FileChange } from '#shared/orders/old-ticket'
 import {
   type MovedSeat,
@@ -190,7 +191,7 @@ function happeningOf(
     who: name(by),
     terminalId,
     refunds,
-    paidBack: order.refunds.filter(refund => refund.dueSince && refund.at === at),
+    paidBack: order.refunds.filter(refund => refund.dueSince && payingStep(order, refund) === operationId),
     said,
     ...(detail.approvedBy && { approver: name(detail.approvedBy) }),
     payments: order.payments.filter(isOf(operationId)).map(asFirstBooked),

@@ -28,6 +28,8 @@ export const rule: Catalogue['messages']['rule'] = {
     'Eine E-Mail hat ihren einen Schlüssel im Postausgang, bis sie vergessen wird; andere Schlüssel hat der Postausgang nicht.',
   'order-total':
     'Die Summe eines Auftrags ergibt sich aus seinen Tickets ohne Rabatte, mit Gebühren und Waren; die enthaltene Steuer ist nicht höher.',
+  'order-entries':
+    'Die Buchungszeilen eines Auftrags ergeben seine Zahlungen und Erstattungen, und keine Zahlung wird über ihren Betrag hinaus erstattet.',
   'order-paid':
     'Was für einen verkauften Auftrag eingenommen wurde, ohne Rückzahlungen aus Umtausch und Anzahlungen, ist seine Summe; bei einem unbezahlten ist es nicht mehr; von einem freigegebenen bleibt nichts; und es geht nie mehr zurück, als eingenommen wurde.',
   'cash-tendered': 'Das gegebene Bargeld deckt den damit bezahlten Betrag.',
@@ -210,6 +212,8 @@ export const finding: Catalogue['messages']['finding'] = {
   overCapacity: (claims, capacity) => `${claims} Belegungen bei ${capacity} Plätzen`,
   sameSpot: key => `steht an der Stelle von ${key}`,
   keptWithoutMove: 'wird für einen Gast freigehalten, doch kein Umzug läuft',
+  balanceWrong: (account, actual, due) =>
+    `die Buchungszeilen ergeben auf dem Konto „${account}“ ${actual} statt ${due}`,
   postingUnbalanced: (money, due) => `${money} wurden für ${due} gezahlt`,
   runningTotalWrong: (actual, due) => `die laufende Summe ist ${actual} statt ${due}`,
   notedTimes: (shift, times) => `Schicht ${shift} hat sie ${times}-mal vermerkt`,

@@ -26,6 +26,8 @@ export const rule = {
     'Each email must have exactly one outbox key until it is deleted, and the outbox must contain no other keys.',
   'order-total':
     "An order's total must equal its lines minus discounts, plus fees and merchandise. The tax included must not exceed the total.",
+  'order-entries':
+    "An order's entries must add up to its payments and refunds, and no payment may be refunded more than it paid.",
   'order-paid':
     'Payments for a sold order, less refunds from exchanges and deposits, must equal its total. Payments for an unpaid order must not exceed its total, and a released order must be refunded in full. Refunds must never exceed payments.',
   'cash-tendered': 'The cash tendered must be at least the amount of the payment.',
@@ -225,6 +227,8 @@ export const finding = {
   overCapacity: (claims: number, capacity: number) => `has ${claims} claims, but a capacity of ${capacity}`,
   sameSpot: (key: string) => `occupies the same space as ${key}`,
   keptWithoutMove: 'is set aside for a customer, but no move is in progress',
+  balanceWrong: (account: string, actual: number, due: number) =>
+    `its entries leave ${actual} in the account “${account}”, but should leave ${due}`,
   postingUnbalanced: (money: number, due: number) => `its payments total ${money}, but should total ${due}`,
   runningTotalWrong: (actual: number, due: number) => `its running total is ${actual}, but should be ${due}`,
   notedTimes: (shift: number, times: number) =>

@@ -181,7 +181,7 @@ it('fits 2,000 seats into one request through two exchanges, a cancellation and 
     // The audit record, the sequences and the comparisons take a few more kilobytes.
     expect(weightOf(ops).bytes).toBeLessThan(1_500_000)
     const read = keyspace.order.decode(ops[0]?.op === 'put' ? ops[0].value : '')
-    expect(read.ok && 'lines' in read.value && JSON.stringify(flowsOf(read.value)).length).toBe(
+    expect(read.ok && read.value.status !== 'abandoned' && JSON.stringify(flowsOf(read.value)).length).toBe(
       JSON.stringify(flowsOf(order)).length,
     )
     before = order

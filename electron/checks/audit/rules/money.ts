@@ -78,7 +78,7 @@ const orderEntries: AuditRule<DecodedRecord<Order>> = {
     ] as const) {
       const balanceMinor = balances.get(account) ?? 0
       if (balanceMinor !== recordedMinor)
-        yield { keys: [key], detail: coded.finding.balanceWrong(account, balanceMinor, recordedMinor) }
+        yield { keys: [key], detail: coded.finding.accountWrong(account, balanceMinor, recordedMinor) }
     }
     for (const { paymentId, amountMinor } of payments) {
       const leftMinor = balances.get(paymentId) ?? 0

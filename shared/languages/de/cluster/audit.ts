@@ -212,7 +212,7 @@ export const finding: Catalogue['messages']['finding'] = {
   overCapacity: (claims, capacity) => `${claims} Belegungen bei ${capacity} Plätzen`,
   sameSpot: key => `steht an der Stelle von ${key}`,
   keptWithoutMove: 'wird für einen Gast freigehalten, doch kein Umzug läuft',
-  balanceWrong: (account, actual, due) =>
+  accountWrong: (account, actual, due) =>
     `die Buchungszeilen ergeben auf dem Konto „${account}“ ${actual} statt ${due}`,
   postingUnbalanced: (money, due) => `${money} wurden für ${due} gezahlt`,
   runningTotalWrong: (actual, due) => `die laufende Summe ist ${actual} statt ${due}`,

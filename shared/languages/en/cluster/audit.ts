@@ -227,7 +227,7 @@ export const finding = {
   overCapacity: (claims: number, capacity: number) => `has ${claims} claims, but a capacity of ${capacity}`,
   sameSpot: (key: string) => `occupies the same space as ${key}`,
   keptWithoutMove: 'is set aside for a customer, but no move is in progress',
-  balanceWrong: (account: string, actual: number, due: number) =>
+  accountWrong: (account: string, actual: number, due: number) =>
     `its entries leave ${actual} in the account “${account}”, but should leave ${due}`,
   postingUnbalanced: (money: number, due: number) => `its payments total ${money}, but should total ${due}`,
   runningTotalWrong: (actual: number, due: number) => `its running total is ${actual}, but should be ${due}`,

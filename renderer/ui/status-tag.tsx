@@ -75,7 +75,11 @@ export const statusWords = (status: OrderStatus, refunded: Refunded): string =>
     : stateWords[status]
 
 /** Whether an import file has cancelled all the tickets of an imported order. */
-export const isCancelledByFile = ({ terminalId, status, events }: OrderRow): boolean =>
+export const isCancelledByFile = ({
+  terminalId,
+  status,
+  events,
+}: Pick<OrderRow, 'terminalId' | 'status'> & { events: unknown[] }) =>
   terminalId === tillElsewhere && status === 'released' && events.length === 0
 
 /** Shows an order's status as text and a shape. The colour only reinforces them. */

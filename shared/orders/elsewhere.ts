@@ -1,9 +1,10 @@
 import type { OldTicket } from './old-ticket'
-import type { Order, TicketLine } from './order'
+import type { Order, Place, TicketLine } from './order'
+import { isSamePlace, keptLines } from './order-rules'
 
 export { dueFromThirdParty as dueFromAgency } from './payment-methods'
 
-/* Orders imported from the venue's previous system or from an agency. */
+/* What an order keeps from the venue's previous system or from an agency. These functions work for any order. */
 
 /** The placeholder till id for imported orders. Its numbers are not tracked in any terminal's sequences and may have gaps. */
 export const tillElsewhere = 'X00'
@@ -14,6 +15,14 @@ export const asListed = 'listed'
 /** Whether an import recorded this payment. The audit uses this rather than the traits that it checks. */
 export const isElsewhere = ({ method }: { method: string }): boolean =>
   method === 'before' || method === 'agency'
+
+/** Where an order was made. An imported order has no `till`, and usually only a date. `number` is the other system's. */
+export const originOf = ({ terminalId, elsewhere }: Pick<Order, 'terminalId' | 'elsewhere'>) => ({
+  till: terminalId === tillElsewhere ? undefined : terminalId,
+  hasTime: !elsewhere,
+  agency: elsewhere?.agency,
+  number: elsewhere?.number,
+})
 
 /** Long numbers are printed in groups, and scanned without the spaces or hyphens. */
 export const withoutGaps = (code: string): string =>
@@ -64,6 +73,24 @@ export function oldPapersOf({ elsewhere }: Pick<Order, 'elsewhere'>, kept: reado
   })
 }
 
+/** The numbers and barcodes that find an order, but that no till's audit trail lists. */
+export const oldCodesOf = ({ number, elsewhere }: Order): string[] =>
+  elsewhere ? [number, elsewhere.number || [], oldPapersOf({ elsewhere }).map(({ code }) => code)].flat() : []
+
+/** Each barcode that a party shares, with the tickets that it still admits. */
+export function partiesOf(order: Order) {
+  const { tickets = [] } = order.elsewhere ?? {}
+  return tickets
+    .filter(first => first.isCodeShared)
+    .map(first => {
+      const party = tickets.filter(one => !one.isCancelled && (one === first || isOfParty(one, first)))
+      const lines = keptLines(order).filter(
+        line => (line.issue ?? 1) === 1 && party.some(one => isSamePlace(one, line)),
+      )
+      return { code: first.code, lines }
+    })
+}
+
 /** The tickets that match a scanned barcode. A subscriber's card matches several. Scanners may get the letter case wrong. */
 export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
   tickets: readonly Ticket[],
@@ -75,4 +102,39 @@ export function ticketsWithCode<Ticket extends Pick<OldTicket, 'code'>>(
     tickets.find(ticket => texts.some(text => text.toLowerCase() === ticket.code?.toLowerCase())) ??
     {}
   return code ? tickets.filter(ticket => ticket.code === code) : []
+}
+
+/** A party's shared barcode stays with the members who have yet to pay. The others get the venue's own tickets. */
+function withPartyCodesKept(
+  tickets: readonly OldTicket[],
+  isGoing: (own: OldTicket) => boolean,
+): OldTicket[] {
+  const all = [...tickets]
+  for (const [n, first] of tickets.entries()) {
+    const heir =
+      first.isCodeShared &&
+      isGoing(first) &&
+      all.find(
+        ticket => isOfParty(ticket, first) && !isGoing(ticket) && !ticket.isCancelled && !ticket.isSplitOff,
+      )
+    if (!heir) continue
+    all[all.indexOf(heir)] = { ...heir, code: first.code, isCodeShared: true, partyCode: undefined }
+    all[n] = { ...first, code: undefined, isCodeShared: undefined }
+  }
+  return all
+}
+
+/** Divides a reservation's origin when `leaving` is split off. Each old barcode follows its ticket, and the old number finds both parts. */
+export function splitOrigin({ elsewhere }: Order, leaving: readonly Place[]) {
+  if (!elsewhere) return {}
+  const isGoing = (ticket: OldTicket) =>
+    !ticket.isCancelled && leaving.some(line => isSamePlace(line, ticket))
+  const all = withPartyCodesKept(elsewhere.tickets, isGoing)
+  const going = all.filter(isGoing).map(({ formerCodes: _, ...own }) => own)
+  // The old order still lists the split-off tickets, so that a later import does not add them again.
+  const tickets = all.map(one => (isGoing(one) ? { ...one, code: undefined, isSplitOff: true } : one))
+  return {
+    stays: { elsewhere: { ...elsewhere, tickets } },
+    goes: { elsewhere: { number: elsewhere.number, tickets: going } },
+  }
 }

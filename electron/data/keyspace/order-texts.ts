@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { oldPapersOf } from '#shared/orders/elsewhere'
+import { oldCodesOf } from '#shared/orders/elsewhere'
 import type { Order, Place } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
@@ -63,9 +63,5 @@ export const oldCodePrefix = (text: string): string =>
   oldCode.prefix(hash('sha256', text.toLowerCase(), 'base64url').slice(0, 22))
 
 /** The lookup keys of an imported order. */
-export function oldCodeKeys({ orderId, number, elsewhere }: Order): Set<string> {
-  const texts = elsewhere
-    ? [number, elsewhere.number, ...oldPapersOf({ elsewhere }).map(({ code }) => code)]
-    : []
-  return new Set(texts.flatMap(text => (text ? oldCodePrefix(text) + orderId : [])))
-}
+export const oldCodeKeys = (order: Order): Set<string> =>
+  new Set(oldCodesOf(order).map(text => oldCodePrefix(text) + order.orderId))

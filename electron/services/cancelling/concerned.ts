@@ -11,6 +11,7 @@ import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/co
 import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
+import { oldPapersOf, originOf } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { owedBy } from '#shared/orders/payment-methods'
@@ -189,14 +190,12 @@ function rowOf(
         return { method: owedBy(refund), amountMinor, state: 'due', ...payer }
       }),
   ].filter(isSomething)
+  const barcodes = oldPapersOf(order).flatMap(({ code, issue }) => (issue > 0 ? code : []))
+  const oldCodes = [originOf(order).number ?? [], barcodes].flat()
   return {
     orderId: order.orderId,
     number: order.number,
-    ...(order.elsewhere && {
-      oldCodes: [order.elsewhere.number, ...order.elsewhere.tickets.map(ticket => ticket.code)].flatMap(
-        code => code ?? [],
-      ),
-    }),
+    ...(oldCodes.length > 0 && { oldCodes }),
     name,
     ...(order.erasedAt && { isErased: true }),
     phone,

@@ -1,3 +1,4 @@
+import { originOf } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReplicaState } from '../../../data/replica'
 
@@ -10,5 +11,7 @@ export function asServed({ staff }: Pick<ReplicaState, 'staff'>, order: Order): 
   const { paymentId = '' } = paid.find(({ isDeposit }) => !isDeposit) ?? paid.at(-1) ?? {}
   const by =
     order.steps?.find(({ operationId }) => paymentId.startsWith(`${operationId}.`))?.by ?? order.seller
-  return by === order.seller && !order.elsewhere ? order : { ...order, sellerName: staff.get(by)?.name ?? by }
+  return by === order.seller && originOf(order).till
+    ? order
+    : { ...order, sellerName: staff.get(by)?.name ?? by }
 }

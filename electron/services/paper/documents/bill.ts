@@ -2,7 +2,7 @@ import { townLine } from '#shared/base/postal-address'
 import { goodsRows, hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
 import type { DocumentLine } from '#shared/drawers/paper/index'
 import { depositedMinor, restMinor } from '#shared/orders/deposits'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { originOf } from '#shared/orders/elsewhere'
 import { feesByName } from '#shared/orders/fees'
 import { noPostalCode } from '#shared/orders/invoice'
 import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared/orders/order'
@@ -82,7 +82,8 @@ export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false
     .filter(time => time > at)
     .sort()
     .at(-1)
-  const [isImported, till] = [order.terminalId === tillElsewhere, order.settledBy ?? order.terminalId]
+  const madeAtTill = originOf(order).till
+  const { till } = originOf({ terminalId: order.settledBy ?? order.terminalId })
   const bill = common(order, venue)
   const givenUp = exchanges.flatMap(exchange =>
     uncountedItemsOf(order, exchange.from, text.givenInExchange(when(exchange.at)), venue),
@@ -102,14 +103,14 @@ export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false
     facts: [
       { label: text.order, value: order.number },
       // An imported file may have contained only the date of the sale, without a time.
-      { label: text.date, value: isImported && at === order.startedAt ? shortDate(at) : when(at) },
+      { label: text.date, value: !madeAtTill && at === order.startedAt ? shortDate(at) : when(at) },
       { label: text.servedBy, value: order.sellerName },
       // There is only room for four facts, and the receipt number already identifies the till.
       ...(changedAt
         ? [{ label: text.lastChange, value: when(changedAt) }]
-        : till === tillElsewhere
-          ? []
-          : [{ label: text.till, value: till }]),
+        : till
+          ? [{ label: text.till, value: till }]
+          : []),
     ],
     billTo:
       (stateOf(order).owes || hasDonation(order) || leftAsDonationMinor(order) > 0) && name ? [name] : [],

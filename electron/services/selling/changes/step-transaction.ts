@@ -1,7 +1,7 @@
 import type { AuditAction } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { originOf } from '#shared/orders/elsewhere'
 import { withStepBooked } from '#shared/orders/entries/index'
 import { numberText } from '#shared/orders/numbers'
 import type { Order, Payment, StepId } from '#shared/orders/order'
@@ -119,11 +119,11 @@ export async function planned(
 }
 
 /**
- * An imported reservation has no seller at this venue until a cashier takes payment. The order still records who
+ * A reservation that was not made at a till has no seller at this venue until a cashier takes payment. The order still records who
  * originally made the reservation.
  */
 const withSeller = ({ order, action }: StepPlan, by: Approved): Order =>
-  action === 'sale' && order.terminalId === tillElsewhere ? { ...order, seller: by.username } : order
+  action === 'sale' && !originOf(order).till ? { ...order, seller: by.username } : order
 
 function awaitingApproval(done: DoneAlone): Other {
   const key = aloneKey(done)

@@ -44,7 +44,7 @@ export type Making =
       customerName?: string | undefined
       customerPhone?: string | undefined
       /** The fields that tickets inherit from the reservation they were split off from. */
-      keeps?: Pick<Order, 'splitFrom' | 'note' | 'fees' | 'taxes' | 'totalMinor' | 'elsewhere'>
+      keeps?: Partial<Order>
     }
   | { status: 'reserved'; invoice: Pick<Invoice, 'dueAt' | 'buyer'> }
 

@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { depositedMinor } from '#shared/orders/deposits'
+import { splitOrigin } from '#shared/orders/elsewhere'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets } from '#shared/seasons/card'
@@ -16,7 +17,6 @@ import type { Approved } from '../seller'
 import type { OrderMaker } from './make-order'
 import { commitTxn, type SaleDetails } from './order-transactions'
 import type { SalesOptions } from './sale'
-import { withOldCodes } from './split-old-codes'
 
 /**
  * Splits some tickets off into a new reservation. It is created like any other order, so it has a number and an audit
@@ -40,19 +40,12 @@ export function splitReservation(
   const make = async () => {
     let parts = await read()
     return orders.make(newOrderId, () => {
-      const { kv, whole } = parts
-      const { stays, goes } = withOldCodes(whole, parts.stays, parts.goes)
+      const { kv, whole, stays, goes } = parts
+      const origin = splitOrigin(whole, goes.lines)
       const { number: splitFrom, note, customerName, customerPhone } = whole
       const { lines, fees, taxes, totalMinor } = goes
       const until = keptUntil(replica.state, whole, lines, clock.now())
-      const keeps = {
-        splitFrom,
-        note,
-        fees,
-        taxes,
-        totalMinor,
-        ...(goes.elsewhere && { elsewhere: goes.elsewhere }),
-      }
+      const keeps = { splitFrom, note, fees, taxes, totalMinor, ...origin.goes }
       const making = { status: 'reserved', until, customerName, customerPhone, keeps } as const
       const { currency, buyer, language } = whole
       return {
@@ -70,6 +63,7 @@ export function splitReservation(
           }
           const after = {
             ...stays,
+            ...origin.stays,
             operations: [...whole.operations, newOrderId],
             steps: [...(whole.steps ?? []), step],
           }

@@ -1,4 +1,5 @@
 import { markOf } from '#shared/drawers/shift'
+import { originOf } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { thirdPartyOf } from '#shared/orders/payment-methods'
 import { useDrawers } from '../../../stores/drawers'
@@ -30,7 +31,7 @@ export function Parts({ parts, currency }: { parts: readonly RefundPart[]; curre
 
 /** A warning shown in every refund form if an agency took the payment. */
 export function AgencyWarning({ order }: { order: Order }) {
-  const agency = thirdPartyOf(order) && order.elsewhere?.agency
+  const agency = thirdPartyOf(order) && originOf(order).agency
   return agency ? <Callout tone="warn" title={ordersText.soldByAgency(agency)} /> : null
 }
 

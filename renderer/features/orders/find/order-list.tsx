@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type Ref, useImperativeHandle, useRef } from 'react'
 import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { originOf } from '#shared/orders/elsewhere'
 import type { OrderRow } from '#shared/orders/find-orders'
 import { extrasOf } from '../../../sale/rules/goods'
 import { placesInWords } from '../../../sale/rules/row-seats'
@@ -164,7 +164,7 @@ function Row({ row }: { row: OrderRow }) {
         )}
       </td>
       <td className={classes(cell, 'truncate text-ink-soft narrow:hidden')}>
-        {terminalId === tillElsewhere ? sellerName : ordersText.soldAt(sellerName, terminalId)}
+        {originOf(row).till ? ordersText.soldAt(sellerName, terminalId) : sellerName}
       </td>
       <td className={classes(cell, 'text-right')}>
         <span className="block text-label">

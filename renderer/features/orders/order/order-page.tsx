@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import { readableAddress } from '#shared/base/readable-address'
 import { depositedMinor } from '#shared/orders/deposits'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { originOf } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
 import { Slot } from '../../../declared/slot'
@@ -19,7 +19,7 @@ import { KeysWait } from '../../../ui/next-screen'
 import { orderOrigin } from '../../../ui/order-origin'
 import { personPath } from '../../../ui/paths'
 import { useOpenedScans } from '../../../ui/scanner/opened'
-import { refundedIn, StatusTag } from '../../../ui/status-tag'
+import { isCancelledByFile, refundedIn, StatusTag } from '../../../ui/status-tag'
 import { customersText, laterText, ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
 import { ActsPanel } from '../acts/acts-panel'
@@ -142,7 +142,7 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
             invoiced={invoice !== undefined}
             refunded={refunded}
             dueBack={due > 0}
-            isCancelled={order.elsewhere !== undefined && order.lines.length === 0}
+            isCancelled={isCancelledByFile({ ...order, events: order.lines })}
           />
           {reservedUntil && status === 'reserved' && (
             <span className="text-ink-soft">
@@ -171,10 +171,10 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
           {buyer?.phone && ` · ${buyer.phone}`}
           {' · '}
           <time dateTime={madeAt(order)}>
-            {(order.elsewhere ? dayName : dayAndTime)(madeAt(order), now, timeZone)}
+            {(originOf(order).hasTime ? dayAndTime : dayName)(madeAt(order), now, timeZone)}
           </time>
           {' · '}
-          {terminalId === tillElsewhere ? sellerName : ordersText.by(sellerName, terminalId)}
+          {originOf(order).till ? ordersText.by(sellerName, terminalId) : sellerName}
           {order.splitFrom && ` · ${ordersText.change.splitFrom(order.splitFrom)}`}
         </p>
       </div>

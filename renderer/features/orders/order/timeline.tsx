@@ -1,5 +1,5 @@
 import { detailOf, orderActionNames } from '#shared/contract/actions'
-import { tillElsewhere } from '#shared/orders/elsewhere'
+import { originOf } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { takenIn } from '#shared/orders/flows'
 import type { FileChange } from '#shared/orders/old-ticket'
@@ -33,7 +33,7 @@ export function Timeline({ view }: { view: OrderView }) {
           const isNewDay =
             n === 0 || dayKey(happening.at, timeZone) !== dayKey(happenings[n - 1]?.at ?? now, timeZone)
           // Most imported files have only the date of a sale, not the time.
-          const isTimed = !view.order.elsewhere || happening.id !== view.order.orderId
+          const isTimed = originOf(view.order).hasTime || happening.id !== view.order.orderId
           return (
             <li
               key={happening.id}
@@ -80,7 +80,7 @@ function titleOf(
 /** When a till recovers or releases an order automatically, it acts under its own id. */
 function whoOf({ what, who, terminalId }: TimelineItem): string {
   if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
-  return terminalId && terminalId !== tillElsewhere ? ordersText.by(who, terminalId) : who
+  return terminalId && originOf({ terminalId }).till ? ordersText.by(who, terminalId) : who
 }
 
 function toneOf({ what }: TimelineItem): Tone {

@@ -1,6 +1,6 @@
 import { scannedTicket } from '#shared/codes/ticket-code'
 import { scannedPaper } from '#shared/moves/moved-tickets'
-import { isOfParty, oldPapersOf, ticketsWithCode } from '#shared/orders/elsewhere'
+import { oldPapersOf, partiesOf, ticketsWithCode } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
@@ -21,8 +21,8 @@ export function isReplaced(order: Order, text: string | undefined): boolean {
   return ticket !== undefined && scannedPaper(order, ticket).is === 'replaced'
 }
 
-export const isPartyCode = ({ elsewhere }: Order, text = ''): boolean =>
-  ticketsWithCode(elsewhere?.tickets ?? [], text).some(ticket => ticket.isCodeShared)
+export const isPartyCode = (order: Order, text = ''): boolean =>
+  ticketsWithCode(partiesOf(order), text).length > 0
 
 /** The ticket to highlight for a scan. A party's shared barcode maps to a ticket that has not been admitted, if there is one. */
 export function scannedKey(
@@ -32,16 +32,9 @@ export function scannedKey(
   const ticket = scannedIn(order, text)
   const paper = ticket && scannedPaper(order, ticket)
   if (!paper || paper.is === 'given-up') return undefined
-  const { tickets = [] } = order.elsewhere ?? {}
-  const sharing = ticketsWithCode(tickets, text ?? '').flatMap(first =>
-    tickets.filter(ticket => !ticket.isCancelled && isOfParty(ticket, first)),
-  )
-  const party = keptLines(order).filter(
-    line =>
-      line.eventId === paper.line.eventId &&
-      (line.issue ?? 1) === 1 &&
-      sharing.some(ticket => isSamePlace(ticket, line)),
-  )
+  const party = ticketsWithCode(partiesOf(order), text ?? '')
+    .flatMap(({ lines }) => lines)
+    .filter(line => line.eventId === paper.line.eventId)
   const unused = [paper.line, ...party].find(
     line => !used.some(({ place }) => place && isSamePlace(place, line)),
   )
@@ -52,16 +45,8 @@ export function scannedKey(
  * Whether a party's shared barcode covers one of the chosen tickets and would still admit other people after the chosen
  * tickets are reprinted.
  */
-export function leavesPartyCode(order: Order, chosen: readonly TicketLine[]): boolean {
-  const { tickets = [] } = order.elsewhere ?? {}
-  const onOldPaper = keptLines(order).filter(({ issue = 1 }) => issue === 1)
-  return tickets
-    .filter(first => first.isCodeShared)
-    .some(first => {
-      const party = onOldPaper.filter(line =>
-        tickets.some(ticket => (ticket === first || isOfParty(ticket, first)) && isSamePlace(ticket, line)),
-      )
-      const reprinted = party.filter(line => chosen.some(candidate => isSamePlace(candidate, line)))
-      return reprinted.length > 0 && reprinted.length < party.length
-    })
-}
+export const leavesPartyCode = (order: Order, chosen: readonly TicketLine[]): boolean =>
+  partiesOf(order).some(({ lines }) => {
+    const reprinted = lines.filter(line => chosen.some(candidate => isSamePlace(candidate, line)))
+    return reprinted.length > 0 && reprinted.length < lines.length
+  })

@@ -53,13 +53,7 @@ export function timelineOf({
   const name = (username: string) => people[username] ?? username
   const happened = steps.map(step => happeningOf(order, step, name, said[step.operationId] ?? {}))
   const known = new Set(steps.map(({ operationId }) => operationId))
-  return [
-    beginningOf(order),
-    ...cancelledByFiles(order),
-    ...changedByFiles(order),
-    ...happened,
-    ...unrecorded(order, known, name),
-  ]
+  return [beginningOf(order), ...changedByFiles(order), ...happened, ...unrecorded(order, known, name)]
     .reverse()
     .sort((one, other) => (one.at < other.at ? 1 : one.at > other.at ? -1 : 0))
 }
@@ -111,41 +105,21 @@ const cancelledOf = ({ elsewhere }: Order) =>
     cancelled ? { ...cancelled, priceMinor } : [],
   ) ?? []
 
-const listed = (tickets: readonly { priceMinor: number; placeLabel?: string | undefined }[]) => ({
-  worthMinor: ticketsMinor(tickets),
-  places: [...new Set(tickets.flatMap(ticket => ticket.placeLabel ?? []))],
-})
-
-function cancelledByFiles(order: Order): TimelineItem[] {
+/** What later files did to an imported order: their cancellations, then their other changes. */
+function changedByFiles(order: Order): TimelineItem[] {
   const all = cancelledOf(order)
-  return [...new Set(all.map(item => item.at))].map(at => {
-    const tickets = all.filter(item => item.at === at)
-    const none = { terminalId: undefined, payments: [], refunds: [], said: {} }
-    return {
-      id: at,
-      at,
-      what: 'cancelled-by-file',
-      who: order.sellerName,
-      ...none,
-      tickets: tickets.length,
-      listed: listed(tickets),
-    }
+  const none = { who: order.sellerName, terminalId: undefined, payments: [], refunds: [], said: {} }
+  const cancellations = [...new Set(all.map(ticket => ticket.at))].map(at => {
+    const tickets = all.filter(ticket => ticket.at === at)
+    const places = [...new Set(tickets.flatMap(ticket => ticket.placeLabel ?? []))]
+    const listed = { worthMinor: ticketsMinor(tickets), places }
+    return { ...none, id: at, at, what: 'cancelled-by-file', tickets: tickets.length, listed }
   })
+  const changes = (order.elsewhere?.changes ?? []).map((change, n) => {
+    return { ...none, id: `change-${n}`, at: change.at, what: 'changed-by-file', tickets: undefined, change }
+  })
+  return [...cancellations, ...changes]
 }
-
-const changedByFiles = ({ elsewhere, sellerName }: Order): TimelineItem[] =>
-  (elsewhere?.changes ?? []).map((change, n) => ({
-    id: `change-${n}`,
-    at: change.at,
-    what: 'changed-by-file',
-    who: sellerName,
-    terminalId: undefined,
-    payments: [],
-    refunds: [],
-    said: {},
-    tickets: undefined,
-    change,
-  }))
 
 /** The id of an initial payment starts with the order's id. The id of a step's payment starts with the step's id. */
 const isOf = (prefix: string) => (payment: Payment) => payment.paymentId.startsWith(`${prefix}.`)

@@ -1,4 +1,5 @@
 import { CreditCard } from 'lucide-react'
+import { originOf } from '#shared/orders/elsewhere'
 import type { ExchangeInProgress, ExchangeSettlement } from '../../../sale/exchange/exchange-store'
 import { exchanging, useExchange } from '../../../sale/page-till'
 import type { DeviceResult } from '../../../sale/payment/card-device'
@@ -34,7 +35,7 @@ export function ExchangeTender({ bill }: { bill: Bill }) {
 /** An exchange's subtotals, shown above its total. */
 export function ExchangeSums({ bill, currency }: { bill: Bill; currency: string }) {
   const { exchange, ticketsMinor, ticketCount, totalMinor } = bill
-  const agency = useExchange(state => state.exchange?.order?.elsewhere?.agency)
+  const agency = useExchange(state => state.exchange?.order && originOf(state.exchange.order).agency)
   if (!exchange || ticketCount === 0) return null
   const { given, givenMinor, besidesMinor, savingMinor, reservedMinor } = exchange
   const signed = (minor: number) => `${minor < 0 ? '−' : ''}${formatMoney(Math.abs(minor), currency)}`

@@ -65,17 +65,19 @@ export type DrawersState = z.infer<typeof drawersState>
 const interim = z.looseObject({ shift, report: shiftReport, labels: closing.shape.labels, at: instant })
 export type Interim = z.infer<typeof interim>
 
+const ofOrder = z.looseObject({ orderId: id, number: z.string(), name: z.string().optional() })
+
 const toCount = z.looseObject({
   currencies: z.array(currency),
   hasVouchers: z.boolean(),
   /** The tills whose standalone card machine took payments that day and will not be counted in a later shift. */
   cardMachines: z.array(id),
-  /** Pending card payments at the shift's tills. */
-  openPayments: z.array(
-    z.looseObject({ orderId: id, number: z.string(), terminalId: id, amountMinor, currency }),
-  ),
-  /** Card refunds that became due during the shift and are still unpaid. */
-  openRefunds: z.array(z.looseObject({ orderId: id, number: z.string(), amountMinor, currency })).optional(),
+  /** The shift's pending card payments. `name` is the customer's. */
+  openPayments: z.array(ofOrder.extend({ amountMinor, currency })),
+  /** Card refunds that the shift made due and that are still unpaid, except those in `calledOff`. */
+  openRefunds: z.array(ofOrder.extend({ amountMinor, currency })).optional(),
+  /** The cancelled or postponed performances that still have refunds due from steps at the shift's tills. */
+  calledOff: z.array(z.looseObject({ eventId: id, name: z.string(), start: instant })).optional(),
 })
 export type ToCount = z.infer<typeof toCount>
 

@@ -76,5 +76,7 @@ export const posting = figures.extend({
     .optional(),
   /** The till's running turnover in this currency, from its first posting up to and including this one. */
   runningMinor: signed,
+  /** The part of `runningMinor` that comes from cancelled performances. Absent until the till has processed one. */
+  cancelledMinor: signed.optional(),
 })
 export type Posting = z.infer<typeof posting>

@@ -39,6 +39,8 @@ const tillPart = z.looseObject({
   receipts: z.tuple([signed, signed]).optional(),
   /** The till's turnover since its first posting, by currency. */
   running: z.record(currency, signed),
+  /** The part of `running` that comes from cancelled performances, and is left out of the printed total. */
+  cancelled: z.record(currency, signed).optional(),
   /**
    * The hash of the audit record for the till's last posting, which seals all earlier records. Empty if all the postings
    * were recovered by other tills.
@@ -173,6 +175,8 @@ function tillsOf(posted: readonly OrderPosting[]): ShiftReport['tills'] {
     const till = partOf(terminalId)
     till.hash = hash
     till.running[posting.currency] = posting.runningMinor
+    if (posting.cancelledMinor)
+      till.cancelled = { ...till.cancelled, [posting.currency]: posting.cancelledMinor }
     for (const given of posting.origin?.receipts ?? [{ terminalId, receipt: posting.receipt }]) {
       if (given.receipt === undefined) continue
       const giver = partOf(given.terminalId)

@@ -238,6 +238,8 @@ export const ledger = aggregate(
     shift: shiftMark.optional(),
     /** The turnover of all the terminal's postings, by currency. */
     running: z.record(currency, z.number().int()).optional(),
+    /** The part of `running` that comes from cancelled performances. */
+    cancelled: z.record(currency, z.number().int()).optional(),
   }),
   {
     kept: false,

@@ -1,19 +1,24 @@
 import { givenUpAmong } from '#shared/backups/given-up'
+import { type CancellationLoss, lossesAt } from '#shared/cancelling/called-off'
 import { cardDeviceOf } from '#shared/cards/card-device'
+import { refundByHandOf } from '#shared/cards/refund-by-hand'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { causesOf } from '#shared/drawers/causes'
 import type { CountResult, Interim, ToCount } from '#shared/drawers/contract'
+import { amountOf } from '#shared/drawers/figures'
 import { blinded, differenceMinor, reportOf } from '#shared/drawers/report'
-import { type Count, markOf, type Shift, safe, tillOf, tillsOf } from '#shared/drawers/shift'
+import { type Count, isSameShift, markOf, type Shift, safe, tillOf, tillsOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import { dueBackMinor, openCard } from '#shared/orders/order-rules'
+import type { Order, Payment } from '#shared/orders/order'
+import { dueBackMinor, nameOn, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
 import { drawerKey, keyspace } from '../../data/keyspace'
 import { lostSalesIn } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { found } from '../../terminal/edit-record'
-import { readOrders } from '../orders'
+import { dayAt } from '../../terminal/venue-day'
+import { type Orders, readOrders } from '../orders'
 import { activityOf } from './activity'
 import { cardsByTill, withCardsExpected } from './card-totals'
 import { carryOut } from './carry-out'
@@ -36,8 +41,10 @@ export interface Counting
   compare(shift: ShiftMark): Promise<CountResult>
 }
 
-export function createCounting(options: DrawerOptions): Counting {
-  const { connection, replica, auditLog, terminalId, clock } = options
+const isDue = ({ refunds }: CancellationLoss) => refunds.some(({ status }) => status === 'due')
+
+export function createCounting(options: DrawerOptions & { orders: Orders }): Counting {
+  const { connection, replica, auditLog, terminalId, clock, orders } = options
 
   /** @throws Refusal `SHIFT_IS` if the shift is closed */
   async function added({ drawer, number }: ShiftMark) {
@@ -69,24 +76,35 @@ export function createCounting(options: DrawerOptions): Counting {
     return apart.filter(till => cards?.has(till))
   }
 
-  async function openPaymentsAt(till: string): Promise<ToCount['openPayments']> {
-    const sequences = await connection.get(keyspace.ledger.key(till))
-    const asked = (sequences && keyspace.ledger.read(sequences).asked) ?? []
-    return (await readOrders(connection, asked)).flatMap(({ order }) => {
-      const card = openCard(order)
-      if (!card || card.askedAt !== till) return []
-      const { orderId, number, currency } = order
-      return [{ orderId, number, currency, terminalId: till, amountMinor: card.amountMinor }]
-    })
+  async function unfinished(order: Order, amountMinor: number) {
+    const { orderId, number, currency, buyer } = order
+    const name = nameOn(order) ?? (buyer && (await orders.buyerNamed(buyer))?.name)
+    return amountMinor > 0 ? { orderId, number, name, currency, amountMinor } : []
   }
 
-  async function openRefundsOf(orderIds: string[]): Promise<NonNullable<ToCount['openRefunds']>> {
-    const isCard = ({ method }: { method: string }) => method === 'card'
-    return (await readOrders(connection, orderIds)).flatMap(({ order }) => {
-      const { orderId, number, currency, payments, refunds } = order
-      const amountMinor = dueBackMinor({ payments: payments.filter(isCard), refunds: refunds.filter(isCard) })
-      return amountMinor > 0 ? { orderId, number, currency, amountMinor } : []
+  /** A payment that began in another shift is left to that shift's count, unless that shift is closed. */
+  async function openPaymentsAt(till: string, shift: Shift): Promise<ToCount['openPayments']> {
+    const sequences = await connection.get(keyspace.ledger.key(till))
+    const asked = (sequences && keyspace.ledger.read(sequences).asked) ?? []
+    const rows = (await readOrders(connection, asked)).map(({ order }) => {
+      const [card, begun = shift] = [openCard(order), (order.steps?.at(-1) ?? order).shift]
+      const isClosed = !isSameShift(begun, replica.state.drawers.get(drawerKey(begun.drawer))?.shift)
+      const isOwn = card?.askedAt === till && (isClosed || isSameShift(begun, shift))
+      return isOwn ? unfinished(order, card.amountMinor) : []
     })
+    return (await Promise.all(rows)).flat()
+  }
+
+  /** Includes refunds made at the shift's tills without a tray, such as during a break, which no other count shows. */
+  function dueToCardsMinor(order: Order, shift: Shift): number {
+    const isOwn = ({ shift: mark, at }: Pick<Payment, 'shift' | 'at'>, till = '') =>
+      mark
+        ? isSameShift(mark, shift)
+        : tillsOf(shift).includes(till) && dayAt(replica.state, Date.parse(at)) >= shift.day
+    const steps = order.steps?.filter(step => isOwn(step, step.terminalId)) ?? []
+    const charges = order.payments.filter(paid => paid.method === 'card' && isOwn(paid, paid.askedAt))
+    const refunds = steps.flatMap(step => refundByHandOf(order, step.operationId) ?? [])
+    return dueBackMinor({ payments: charges, refunds: [] }) + amountOf(refunds)
   }
 
   return {
@@ -136,10 +154,17 @@ export function createCounting(options: DrawerOptions): Counting {
     async toCount({ shift: mark }) {
       const { records, interim } = await added(mark)
       const { shift, report } = interim
-      const outside = (await readPostedOutside(connection, shift))
-        .filter(mayOweMoney)
-        .map(({ orderId }) => orderId)
-      const openRefunds = await openRefundsOf([...records.mayOwe, ...outside])
+      const outside = (await readPostedOutside(connection, shift)).filter(mayOweMoney)
+      const owing = await readOrders(connection, [
+        ...records.mayOwe,
+        ...outside.map(({ orderId }) => orderId),
+      ])
+      const refunds = owing.map(({ order }) => unfinished(order, dueToCardsMinor(order, shift)))
+      const openRefunds = (await Promise.all(refunds)).flat()
+      const calledOff = [...replica.state.inventories.values()]
+        .flatMap(({ event }) => (event?.value.cancellation || event?.value.postponement ? event.value : []))
+        .filter(event => owing.some(({ order }) => lossesAt(order, event).some(isDue)))
+        .map(({ eventId, name, start }) => ({ eventId, name, start }))
       const withCash = report.sections.filter(
         section => section.currency === shift.currency || section.expectedMinor !== 0,
       )
@@ -147,8 +172,9 @@ export function createCounting(options: DrawerOptions): Counting {
         currencies: withCash.map(({ currency }) => currency),
         hasVouchers: report.sections.some(({ vouchers }) => vouchers > 0),
         cardMachines: await machinesOf(shift),
-        openPayments: (await Promise.all(tillsOf(shift).map(openPaymentsAt))).flat(),
+        openPayments: (await Promise.all(tillsOf(shift).map(till => openPaymentsAt(till, shift)))).flat(),
         ...(openRefunds.length > 0 && { openRefunds }),
+        ...(calledOff.length > 0 && { calledOff }),
       }
     },
 

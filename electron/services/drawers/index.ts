@@ -1,5 +1,6 @@
 import { keptIn } from '../../cluster/data-folder'
 import { capability, type Terminal } from '../../terminal/capability'
+import type { Orders } from '../orders'
 import type { SettingsService } from '../settings'
 import type { Pins } from '../users'
 import { drawerRoutes } from './routes'
@@ -14,7 +15,7 @@ export { createSettlements, type Settlements } from './settlements'
 
 export const drawersCapability = capability({
   alsoIn: ['training', 'hosted'],
-  async start(terminal: Terminal & { settings: SettingsService; pins: Pins }) {
+  async start(terminal: Terminal & { settings: SettingsService; pins: Pins; orders: Orders }) {
     const { provisionalCounts, givenNumbers } = keptIn(terminal.ownDir)
     const drawers = await createDrawers({
       ...terminal,

@@ -51,10 +51,11 @@ export async function readSince(
     const kv = await connection.get(keyspace.ledger.key(terminalId))
     for (let to = kv ? keyspace.ledger.read(kv).lastAudit : 0; to > 0; to -= backwardsPageSize) {
       const from = Math.max(1, to - backwardsPageSize + 1)
-      const page = (await readTrail(connection, { terminalId, from, to })).flatMap(postedIn)
-      const since = page.filter(({ posting }) => posting.day >= day)
+      const page = await readTrail(connection, { terminalId, from, to })
+      const since = page.flatMap(postedIn).filter(({ posting }) => posting.day >= day)
       posted.push(...since)
-      if (since.length === 0) break
+      // Cancelling or postponing many reservations can fill a page with records that have no posting.
+      if (since.length === 0 && (page[0]?.at ?? '') < day) break
     }
   }
   return posted

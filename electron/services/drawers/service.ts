@@ -14,6 +14,7 @@ import { editRecord } from '../../terminal/edit-record'
 import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { venueToday } from '../../terminal/venue-day'
+import type { Orders } from '../orders'
 import { createClosings } from './closing'
 import { createCounting } from './counting'
 import type { DrawerDone } from './drawer-done'
@@ -40,6 +41,7 @@ export interface Drawers
 }
 
 interface DrawersOptions extends TerminalParts {
+  orders: Orders
   witnesses: Witnesses
   provisionalCounts: PersistedValue<ProvisionalCount[]>
   givenNumbers: PersistedValue<LastDrawerNumbers>
@@ -54,7 +56,7 @@ export async function createDrawers(parts: DrawersOptions): Promise<Drawers> {
       if (done) for (const listener of listeners) listener(done)
     },
   }
-  const options: DrawerOptions = { ...parts, ...forSteps }
+  const options = { ...parts, ...forSteps }
   const counting = createCounting(options)
   const closings = createClosings(options)
   const onChange = () => {

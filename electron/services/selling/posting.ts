@@ -126,17 +126,22 @@ export function posted(
     reprints?: number
     corrects?: Payment | undefined
     hasReceipt: boolean
+    isUnattended?: boolean | undefined
   },
 ): { order: Order; sequences: Sequences; posting?: Posting } {
-  const { shift, after, reprints = 0, hasReceipt, corrects } = change
+  const { shift, after, reprints = 0, hasReceipt, corrects, isUnattended } = change
   const day = shift?.day ?? venueToday(state, clock)
   const figures = { ...figuresOf(change, start => dayAt(state, Date.parse(start)) > day), reprints }
   if (isEmpty(figures)) return { order: after, sequences }
   const { currency } = after
   const runningMinor = (sequences.running?.[currency] ?? 0) + turnoverMinor(figures)
+  // The only unattended step that has any turnover is a cancellation, which could have run at any till.
+  const cancelledMinor = (sequences.cancelled?.[currency] ?? 0) + (isUnattended ? turnoverMinor(figures) : 0)
+  const cancelled = { ...sequences.cancelled, [currency]: cancelledMinor }
+  const running = { ...sequences.running, [currency]: runningMinor }
   return {
     order: shift ? withMoneyMarked(change, shift) : after,
-    sequences: { ...sequences, running: { ...sequences.running, [currency]: runningMinor } },
+    sequences: { ...sequences, running, ...(cancelledMinor !== 0 && { cancelled }) },
     posting: {
       day,
       ...(shift && { shift }),
@@ -145,6 +150,7 @@ export function posted(
       ...(corrects && { corrects: takenAt(state, corrects) }),
       ...figures,
       runningMinor,
+      ...(cancelledMinor !== 0 && { cancelledMinor }),
     },
   }
 }

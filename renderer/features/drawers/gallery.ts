@@ -69,7 +69,10 @@ export const states: Record<string, GalleryState> = {
     change: recording =>
       Object.assign(inUse(recording)['drawers.toCount'], {
         cardMachines: ['T01'],
-        openRefunds: [{ orderId: 'voided', number: 'T01-000012', amountMinor: 9_00, currency: 'EUR' }],
+        openRefunds: [
+          { orderId: 'voided', number: 'T01-000012', name: 'Tansey', amountMinor: 9_00, currency: 'EUR' },
+        ],
+        calledOff: [{ eventId: 'salt', name: 'The Salt Road', start: '2026-03-20T19:30:00Z' }],
       }),
     shows: ({ drawerText }) => drawerText.stillOpen.toOrder,
   },

@@ -142,14 +142,17 @@ const withoutAmounts = ({ title, lines }: DocumentSection): DocumentSection => (
 
 function recordLines({ openings, tills }: ShiftReport, writer: DrawerDocumentWriter): DocumentLine[] {
   const { text, format } = writer
+  const note = tills.some(till => till.cancelled) ? text.runningWithoutCancelled : text.runningMeans
   return [
     ...fact(text.openings, format.count(openings)),
-    ...tills.flatMap(({ terminalId, receipts, running }): DocumentLine[] => [
+    ...tills.flatMap(({ terminalId, receipts, running, cancelled }): DocumentLine[] => [
       { label: text.tillNamed(terminalId), look: 'head' },
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
-      ...Object.entries(running).map(([own, minor]) => writerOf(writer, own).amount(text.running, minor)),
+      ...Object.entries(running).map(([own, minor]) =>
+        writerOf(writer, own).amount(text.running, minor - (cancelled?.[own] ?? 0)),
+      ),
     ]),
-    ...(tills.length > 0 ? [{ label: text.runningMeans, look: 'text' as const }] : []),
+    ...(tills.length > 0 ? [{ label: note, look: 'text' as const }] : []),
   ]
 }
 

@@ -52,7 +52,7 @@ export interface DrawerFacts {
   movements: { key: string; number: number; text: string | undefined; toPromoter: string | undefined }[]
   /** The shift in each terminal's `ledger:` key, formatted by `markText` and indexed by terminal. */
   trays: Map<string, string>
-  /** The running total in each terminal's last posting, keyed by terminal and currency. */
+  /** The running total in each terminal's last posting, and its cancelled part, keyed by terminal and currency. */
   running: Map<string, number>
   /** The numbers of the audit records that have a posting, keyed by shift and terminal. */
   postedIn: Map<number, Map<string, number[]>>

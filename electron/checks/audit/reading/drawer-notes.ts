@@ -28,6 +28,8 @@ export function noteCash(key: string, record: AuditRecord, facts: DrawerFacts): 
   }
   if (!posting) return
   facts.running.set(`${terminalId} ${posting.currency}`, posting.runningMinor)
+  if (posting.cancelledMinor)
+    facts.running.set(`${terminalId} ${posting.currency} cancelled`, posting.cancelledMinor)
   if (posting.shift) noteInShift(posting.shift.number, posting, record, facts)
 }
 

@@ -25,6 +25,12 @@ const runningTotal: AuditRule<AuditTrailLink> = {
     const dueMinor = (running.get(`${terminalId} ${posting.currency}`) ?? 0) + turnoverOf(posting)
     if (posting.runningMinor !== dueMinor)
       yield { keys: [key], detail: coded.finding.runningTotalWrong(posting.runningMinor, dueMinor) }
+    // Z reports leave out the cancelled part, so only a posting outside any shift may add its turnover to it.
+    const wasMinor = running.get(`${terminalId} ${posting.currency} cancelled`) ?? 0
+    const addedMinor = (posting.cancelledMinor ?? wasMinor) - wasMinor
+    const shownMinor = dueMinor - wasMinor
+    if (addedMinor !== 0 && (posting.shift || addedMinor !== turnoverOf(posting)))
+      yield { keys: [key], detail: coded.finding.runningTotalWrong(shownMinor - addedMinor, shownMinor) }
   },
 }
 

@@ -88,6 +88,7 @@ export async function planned(
     after: withStepBooked({ ...change.after, steps }),
     shift,
     corrects: step.corrects,
+    isUnattended: step.isUnattended,
     hasReceipt: sequences !== latest.sequences,
     reprints: step.action === 'reprint' ? step.detail.tickets : 0,
   })

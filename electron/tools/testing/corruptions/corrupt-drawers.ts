@@ -206,6 +206,13 @@ export const corruptDrawers: NamedCorruption<DrawerBusiness>[] = [
     b => ({ plant: lastRecord(b, { 'posting.runningMinor': 1 }), found: [`running-total ${recordKey(11)}`] }),
   ],
   [
+    'a sale that is left out of the printed running total',
+    b => ({
+      plant: lastRecord(b, { 'posting.cancelledMinor': 1 }),
+      found: [`running-total ${recordKey(11)}`],
+    }),
+  ],
+  [
     'a sale without a posting',
     b => ({ plant: lastRecord(b, { posting: undefined }), found: [`order-postings ${b.order}`] }),
   ],

@@ -8,12 +8,13 @@ import { useAside } from '../../../stores/aside'
 import { useBaskets } from '../../../stores/baskets'
 import { useDrawers } from '../../../stores/drawers'
 import { usePaper } from '../../../stores/paper'
-import { useTerminal } from '../../../stores/terminal'
+import { timeZoneNow, useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { fullMoment } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { orderPath, withForm } from '../../../ui/paths'
+import { orderPath, tonightPath, withForm } from '../../../ui/paths'
 import { formatMoney, printingText } from '../../../ui/text'
 import { drawerText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -21,10 +22,11 @@ import { useOwnKeys } from '../../../ui/use-own-keys'
 import { mayPrint } from '../../paper/shown-job'
 
 const text = drawerText.stillOpen
+const withName = (number: string, name: string | undefined) => (name ? `${name}, ${number}` : number)
 
 /** Lists unfinished work on a shift's tills. Each kind of work has a shortcut that resolves its first item. */
 export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }) {
-  const { openPayments, openRefunds = [] } = toCount
+  const { openPayments, openRefunds = [], calledOff = [] } = toCount
   const [, navigate] = useLocation()
   const ownTill = useTerminal(state => state.welcome?.terminalId)
   const paying = useBaskets(state => state.paying)
@@ -48,16 +50,16 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
     useBasketTool.setState({ tool: 'recall' })
   }
   const things = [
-    ...openPayments.map(({ orderId, number, amountMinor, currency }) => ({
+    ...openPayments.map(({ orderId, number, name, amountMinor, currency }) => ({
       id: orderId,
-      says: text.payment(number, formatMoney(amountMinor, currency)),
+      says: text.payment(withName(number, name), formatMoney(amountMinor, currency)),
       does: text.answer,
       key: 'F6',
       settle: () => void answering.run(orderId),
     })),
-    ...openRefunds.map(({ orderId, number, amountMinor, currency }) => ({
+    ...openRefunds.map(({ orderId, number, name, amountMinor, currency }) => ({
       id: `refund ${orderId}`,
-      says: text.dueToCard(number, formatMoney(amountMinor, currency)),
+      says: text.dueToCard(withName(number, name), formatMoney(amountMinor, currency)),
       does: text.toOrder,
       key: 'F6',
       settle: () => navigate(orderPath(orderId), withForm('settle')),
@@ -75,6 +77,13 @@ export function StillOpen({ shift, toCount }: { shift: Shift; toCount: ToCount }
       does: drawerText.print,
       key: 'F8',
       settle: () => void printing.run(job.jobId),
+    })),
+    ...calledOff.map(({ eventId, name, start }) => ({
+      id: eventId,
+      says: text.calledOff(name, fullMoment(start, timeZoneNow())),
+      does: text.toList,
+      key: 'F9',
+      settle: () => navigate(tonightPath(eventId, 'cancel')),
     })),
   ]
   const firsts = things.filter(({ key }, at) => things[at - 1]?.key !== key)

@@ -155,6 +155,8 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   running: 'Umsatzzähler',
   runningMeans:
     'Der Umsatzzähler enthält alle Buchungen der Kasse, auch außerhalb von Schichten, etwa eine Absage.',
+  runningWithoutCancelled:
+    'Der Umsatzzähler enthält alle Buchungen der Kasse außer Absagen, die zu keiner Schicht gehören.',
   checkCode: 'Prüfcode',
   version: 'Programmversion',
 }

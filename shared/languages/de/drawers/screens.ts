@@ -170,6 +170,8 @@ export const drawerText: Catalogue['drawerText'] = {
     notPaused: 'Bis dahin unterbricht Ihre Eingabe die Schicht nicht.',
     dueToCard: (order, sum) => `Auf eine Karte zu erstatten: ${order}, ${sum}`,
     toOrder: 'Zum Auftrag',
+    calledOff: (name, when) => `Offene Erstattungen für ${name}, ${when}`,
+    toList: 'Zur Liste',
     answer: 'Klären',
     basket: name => `Geparkt: ${name}`,
     recall: 'Holen',

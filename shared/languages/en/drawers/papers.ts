@@ -157,6 +157,8 @@ export const drawerPaperText = {
   running: 'Running total',
   runningMeans:
     'The running total covers everything ever recorded at the till, including transactions outside shifts, such as performance cancellations.',
+  runningWithoutCancelled:
+    'The running total covers everything ever recorded at the till, except performance cancellations, which belong to no shift.',
   checkCode: 'Check code',
   version: 'Version',
 }

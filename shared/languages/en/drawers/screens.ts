@@ -162,6 +162,8 @@ export const drawerText = {
     notPaused: 'Until then, entering the count does not pause the shift.',
     dueToCard: (order: string, sum: string) => `Card refund due: ${order}, ${sum}`,
     toOrder: 'Open the order',
+    calledOff: (name: string, when: string) => `Refunds due for ${name}, ${when}`,
+    toList: 'Open the list',
     answer: 'Resolve',
     basket: (name: string) => `Parked basket: ${name}`,
     recall: 'Recall',

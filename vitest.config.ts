@@ -16,6 +16,7 @@ const engine = [
   'services/selling/changes/{refund-limits,ways-back}',
   'services/selling/journal/cut-short',
   'services/selling/{places,time}/*',
+  'tools/order-model',
 ].map(name => `electron/${name}.etcd.test.ts`)
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
 /** Operations that normally take milliseconds can take seconds on a busy machine. */

@@ -14,6 +14,15 @@ const seatsPerRow = 40
 const venueId = 'house'
 const sectionId = 'hall'
 
+const season = {
+  packageId: 'season',
+  name: 'Season',
+  currency: 'EUR',
+  eventIds: ['gala', 'matinee', 'preview', 'reading'],
+  prices: [{ zone: 'floor', priceType: 'adult', priceName: 'Adult', priceMinor: 25_01 }],
+  isOnSale: true,
+} satisfies Package
+
 /** The chaos test's venue has standing places, and seats sold under two ticket types. All tills compete for the front seats. */
 export const venue = {
   eventId: 'gala',
@@ -34,18 +43,22 @@ export const venue = {
   soldOut: { eventId: 'cabaret', floor: { areaId: 'floor', ticketType: 'floor' } },
   /** The first voucher has three uses and the second is unlimited. A refund restores one use. */
   vouchers: ['LAST-THREE', 'TENTH'],
+  /** Vouchers with other kinds of discount, which are used on top of those. */
+  moreVouchers: ['SET-PRICE', 'TOO-MUCH', 'GALA-ONLY'],
   gifts: ['GIFT-1', 'GIFT-2'],
   /** A package of standing tickets for any two of these performances. Its price does not divide evenly. */
-  season: {
-    packageId: 'season',
-    name: 'Season',
-    currency: 'EUR',
-    eventIds: ['gala', 'matinee', 'preview', 'reading'],
-    choose: 2,
-    prices: [{ zone: 'floor', priceType: 'adult', priceName: 'Adult', priceMinor: 25_01 }],
-    isOnSale: true,
-  } satisfies Package,
-  programme: { articleId: 'programme', name: 'Programme', priceMinor: 4_00, currency: 'EUR' },
+  season: { ...season, choose: 2 },
+  nextSeason: { ...season, packageId: 'next', eventIds: season.eventIds.slice(0, 2), follows: 'season' },
+  articles: [
+    { articleId: 'programme', name: 'Programme', priceMinor: 4_00, currency: 'EUR' },
+    {
+      articleId: 'wine',
+      name: 'Wine',
+      priceMinor: 3_33,
+      currency: 'EUR',
+      tax: { name: 'VAT', basisPoints: 1_900 },
+    },
+  ],
 } as const
 
 const giftMinor = 200_00
@@ -58,6 +71,7 @@ export async function openVenue(
   connection: Connection,
   orders: number,
   formatVersion = releaseFormatVersion,
+  nowMs = Date.now(),
 ): Promise<void> {
   const seats = Math.min(4_000, Math.max(400, 2 * orders))
   const standing = Math.max(3_000, 5 * orders)
@@ -83,6 +97,8 @@ export async function openVenue(
     { id: venue.soldOut.eventId, places: 3 },
   ]
   const [lastThree, tenth] = venue.vouchers
+  const [setPrice, tooMuch, galaOnly] = venue.moreVouchers
+  const start = new Date(nowMs + weekMs).toISOString()
   const { config } = keyspace
   const floors = nights.flatMap(({ id, places }) => [
     put(
@@ -111,17 +127,22 @@ export async function openVenue(
         }),
       ),
       ...layouts({ venueId, sectionId, version: 1, name: 'Hall', rows }),
-      event(eventId, 'A Gala'),
-      event(second.eventId, 'A Matinee'),
-      event(postponed.eventId, 'A Matinee'),
-      event(calledOff.eventId, 'A Reading'),
-      event(venue.soldOut.eventId, 'A Cabaret'),
+      event(eventId, 'A Gala', start),
+      event(second.eventId, 'A Matinee', start),
+      event(postponed.eventId, 'A Matinee', start),
+      event(calledOff.eventId, 'A Reading', start),
+      event(venue.soldOut.eventId, 'A Cabaret', start),
       voucher(lastThree, { maxUses: 3, discount: { kind: 'amount', amountMinor: 5_00 } }),
       voucher(tenth, { discount: { kind: 'percentage', basisPoints: 1_000 } }),
+      voucher(setPrice, { discount: { kind: 'set-price', priceMinor: 10_00 } }),
+      voucher(tooMuch, { discount: { kind: 'amount', amountMinor: 70_00 } }),
+      voucher(galaOnly, { discount: { kind: 'percentage', basisPoints: 3_333 }, eventIds: [eventId] }),
       ...venue.gifts.map(gift),
       put(config.level.key(), config.level.encode({ level: formatVersion })),
-      put(config.articles.key(), config.articles.encode({ articles: [venue.programme] })),
-      put(keyspace.package.key(venue.season.packageId), keyspace.package.encode(venue.season)),
+      put(config.articles.key(), config.articles.encode({ articles: [...venue.articles] })),
+      ...[venue.season, venue.nextSeason].map(one =>
+        put(keyspace.package.key(one.packageId), keyspace.package.encode(one)),
+      ),
       put(
         keyspace.area.key(eventId, hall.areaId),
         keyspace.area.encode({
@@ -198,7 +219,7 @@ function gift(code: string): Op {
   return put(keyspace.gift.key(code), keyspace.gift.encode(value))
 }
 
-function event(eventId: string, name: string): Op {
+function event(eventId: string, name: string, start: string): Op {
   return put(
     keyspace.event.key(eventId),
     keyspace.event.encode({
@@ -210,7 +231,7 @@ function event(eventId: string, name: string): Op {
       location: 'House',
       type: 'Concert',
       venueId,
-      start: new Date(Date.now() + weekMs).toISOString(),
+      start,
       status: 'on-sale',
       currency: 'EUR',
     }),

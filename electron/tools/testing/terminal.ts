@@ -48,6 +48,8 @@ export interface TestTerminalOptions {
   dataDir?: string
   holdTtlMs?: number
   clock?: Clock
+  /** Replaces the random choice among equally good places. */
+  random?: () => number
   /** The number of orders per transaction when moving to another plan. */
   ordersAtOnce?: number
   /**
@@ -85,6 +87,7 @@ export async function startTerminal(
     patience: impatient,
     holdTtlMs,
     ordersAtOnce: options.ordersAtOnce,
+    ...(options.random && { random: options.random }),
   })
   let crashed = false
   return {

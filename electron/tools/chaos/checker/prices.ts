@@ -29,8 +29,8 @@ export function priceViolations(
   const owners = changes.filter(({ key }) => isKind('order', key) || isKind('basket', key))
   return owners.flatMap(({ key }) => {
     const value = after.get(key)?.value
-    // A customer who is moved keeps the price that they paid.
-    if (!value || isMovedIn(before.get(key)?.value, value)) return []
+    // A customer who is moved or imported keeps the price that they paid.
+    if (!value || value.elsewhere || isMovedIn(before.get(key)?.value, value)) return []
     const lines = linesOf(value).filter(line => taken.has(claimOf(line)))
     return lines
       .filter(line => !hasListedPrice(line, before) || !hasItsShare(line, lines, before))

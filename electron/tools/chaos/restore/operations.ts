@@ -37,7 +37,9 @@ export const operationsOf = ({
   warehouse,
 }: Services): ChaosOperation[] => [
   // Create customers more often, so that there are enough to erase.
-  ...operations.map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
+  ...operations
+    .filter(({ notIn }) => !notIn)
+    .map(one => (one.name === 'make a customer' ? { ...one, weight: 4 } : one)),
   {
     name: 'erase a customer',
     weight: 3,

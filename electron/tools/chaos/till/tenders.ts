@@ -1,7 +1,6 @@
 import type { Input } from '#shared/contract/service'
 import { keyspace } from '../../../data/keyspace'
 import type { RefundMethod } from '../../../services/selling/changes'
-import { cash } from '../../testing/terminal'
 import { venue } from '../venue'
 import type { ChaosWindow } from './window'
 
@@ -9,6 +8,11 @@ type ChaosTender = Input<'selling', 'commit'>['payments'][number]
 
 /** The share of payments, and of refunds, that use a gift card. */
 const giftShare = 0.15
+
+/** The customer hands over enough to cover any rounding. */
+export const cash = (amountMinor: number): ChaosTender[] => [
+  { method: 'cash', amountMinor, tenderedMinor: amountMinor && amountMinor + 1_00 },
+]
 
 /** Pays in cash, or with a gift card's balance and the rest in cash. All tills use the same few gift cards. */
 export async function tendersFor(
@@ -38,8 +42,17 @@ export async function cardsFor(window: ChaosWindow, dueMinor: number): Promise<C
   })
 }
 
-/** Picks a refund method. */
-export function backTo({ random }: ChaosWindow): RefundMethod {
-  if (random.next() >= giftShare) return { method: 'cash' }
-  return { method: 'gift', code: random.pick(venue.gifts) }
+/** Pays any part by card and the rest like `tendersFor`, in any order. */
+export async function splitFor(window: ChaosWindow, dueMinor: number): Promise<ChaosTender[]> {
+  const { random } = window
+  const amountMinor = random.pick([0, dueMinor, random.below(dueMinor), random.below(dueMinor)])
+  const rest = amountMinor < dueMinor ? await tendersFor(window, dueMinor - amountMinor) : []
+  return random.shuffled([...rest, ...(amountMinor > 0 ? [{ method: 'card', amountMinor } as const] : [])])
+}
+
+/** Picks a refund method. Half the time, the money goes back the way it came. */
+export function backTo({ random }: ChaosWindow): RefundMethod | undefined {
+  if (random.next() < giftShare) return { method: 'gift', code: random.pick(venue.gifts) }
+  if (random.below(2) === 0) return undefined
+  return { method: random.pick(['cash', 'cash', 'card', 'transfer', 'donation', 'agency'] as const) }
 }

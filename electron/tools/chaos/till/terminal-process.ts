@@ -133,7 +133,9 @@ const tasks = {
     terminal = started
     door = await openChaosDoor(started)
     await recordRecovery(open, input.dataDir)
-    const known = operations.filter(({ name }) => input.operations?.includes(name) ?? true)
+    const known = operations.filter(
+      ({ name, notIn }) => input.operations?.includes(name) ?? notIn !== 'chaos',
+    )
     work = Array.from({ length: windows }, (_, n) => {
       const random = seededRandom(seed, id, life, n)
       const own = { random, held: [], unsettled: [], sold: [] }

@@ -1,8 +1,11 @@
 import { newId } from '#shared/base/ids'
+import type { WantedPiece } from '#shared/codes/goods-contract'
 import type { Order, TicketLine } from '#shared/orders/order'
+import { goodsMinor, owedMinor, type PricedOrder } from '#shared/orders/order-rules'
+import { charged } from '#shared/selling/charges'
 import type { PlaceSelection } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
-import { stateOf } from '../../../data/replica'
+import { stateOf, venueCharges } from '../../../data/replica'
 import type { Clock } from '../../../platform/clock'
 import type { Random } from '../../../services/demo/venue/random'
 import type { TestTerminal } from '../../testing/terminal'
@@ -19,21 +22,7 @@ export interface ChaosBasket {
 
 /** The context for operations: one cashier serving a series of customers. */
 export interface ChaosWindow {
-  terminal: Pick<
-    TestTerminal,
-    | 'id'
-    | 'seller'
-    | 'connection'
-    | 'replica'
-    | 'selling'
-    | 'drawers'
-    | 'customers'
-    | 'events'
-    | 'moves'
-    | 'waiting'
-    | 'seasons'
-    | 'cancelling'
-  >
+  terminal: Omit<TestTerminal, 'dataDir' | 'crash' | 'caughtUp' | typeof Symbol.asyncDispose>
   /** Undefined in a run with restores. */
   door?: ChaosDoor | undefined
   /** The terminal's clock, which may be wrong. */
@@ -138,11 +127,39 @@ export function something(window: ChaosWindow, most = 3): PlaceSelection[] {
   return wanted.length > 0 ? wanted : anyPlaces(window, most)
 }
 
-/** The price of `wanted` according to this terminal's replica; the transaction checks it. */
-export function priceMinor({ terminal }: ChaosWindow, wanted: readonly PlaceSelection[]): number {
-  return wanted.reduce((sum, want) => {
-    const type = terminal.replica.state.inventories.get(want.eventId)?.ticketTypes.get(want.ticketType)
-    const price = type?.value.prices.find(({ priceType }) => priceType === want.priceType)?.priceMinor ?? 0
-    return sum + price * (want.pick === 'slot' ? 1 : want.count)
-  }, 0)
+/** The cost of tickets and goods without vouchers, according to this terminal's replica; the transaction checks it. */
+export function totalMinor(
+  { terminal }: ChaosWindow,
+  lines: PricedOrder['lines'],
+  goods?: readonly WantedPiece[],
+): number {
+  const { state } = terminal.replica
+  const { currency = 'EUR' } = state.inventories.get(lines[0]?.eventId ?? '')?.event?.value ?? {}
+  const { fees } = charged({ currency, lines, discounts: [] }, venueCharges(state))
+  return owedMinor({ lines, discounts: [], fees }) + goodsMinor(goods)
 }
+
+/** The cost of `wanted`; see `totalMinor`. */
+export function priceMinor(window: ChaosWindow, wanted: readonly PlaceSelection[]): number {
+  const lines = wanted.flatMap(want => {
+    const type = window.terminal.replica.state.inventories.get(want.eventId)?.ticketTypes.get(want.ticketType)
+    const price = type?.value.prices.find(({ priceType }) => priceType === want.priceType)?.priceMinor ?? 0
+    return Array(want.pick === 'slot' ? 1 : want.count).fill({ eventId: want.eventId, priceMinor: price })
+  })
+  return totalMinor(window, lines)
+}
+
+/** Requests `count` places of one ticket type, at any venue. */
+export function placesOfType(
+  { terminal }: ChaosWindow,
+  { eventId, ticketType }: Pick<TicketLine, 'eventId' | 'ticketType'>,
+  count: number,
+): PlaceSelection[] {
+  const type = terminal.replica.state.inventories.get(eventId)?.ticketTypes.get(ticketType)?.value
+  const priceType = type?.prices[0]?.priceType ?? 'adult'
+  return [{ pick: type?.sells.by === 'area' ? 'any' : 'best', eventId, count, ticketType, priceType }]
+}
+
+/** Runs an operation that the checker verifies only through the keys it writes. */
+export const unchecked = async (window: ChaosWindow, operation: string, work: () => Promise<unknown>) =>
+  void (await window.recorder.attempt(operation, { does: 'nothing-checked' }, work))

@@ -1,18 +1,19 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import type { Order } from '#shared/orders/order'
-import { openCard } from '#shared/orders/order-rules'
-import { cardsFor, tendersFor } from '../tenders'
+import { dueBackMinor, openCard } from '#shared/orders/order-rules'
+import { backTo, cardsFor, tendersFor } from '../tenders'
 import type { ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
-import { aSale, change, hasSold, recentOrder } from './steps'
+import { aSale, change, hasSold, recentOrder, someTickets, stepOn } from './steps'
 
-const isPaying = (order: Order) => order.status === 'paying' && openCard(order) !== undefined
-const isDue = ({ payments }: Order) => payments.some(({ status }) => status === 'refund-due')
+const isPaying = (order: Order) => openCard(order) !== undefined
+const isDue = (order: Order) => dueBackMinor(order) > 0
 
 /** Operations on the payment of an existing order. */
-export const afterwardOperations: readonly ChaosOperation[] = [
+export const afterwardOperations = [
   {
     name: 'the last word on a card',
+    writes: ['orders.settlePayment'],
     weight: 4,
     can: ({ sold }) => sold.some(({ order }) => isPaying(order)),
     async run(window) {
@@ -28,6 +29,7 @@ export const afterwardOperations: readonly ChaosOperation[] = [
   {
     // The device declined the card, and the customer pays another way.
     name: 'pay instead of a card',
+    writes: ['orders.payInstead'],
     weight: 2,
     can: ({ sold }) => sold.some(({ order }) => isPaying(order)),
     async run(window) {
@@ -44,17 +46,19 @@ export const afterwardOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'print again',
+    writes: ['paper.reprint'],
     weight: 1,
     can: hasSold,
     async run(window) {
       const { selling, seller } = window.terminal
-      const { order, lines } = aSale(window)
-      const places = [window.random.pick(lines)]
+      const { order } = aSale(window)
+      const places = someTickets(window, order, 1)
       await change(window, 'print again', order.orderId, step => selling.reissue(seller, { ...step, places }))
     },
   },
   {
     name: 'type anew what was handed over',
+    writes: ['orders.correctTendered'],
     weight: 1,
     can: hasSold,
     async run(window) {
@@ -85,18 +89,21 @@ export const afterwardOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'pay back',
+    writes: ['orders.paidBack'],
     weight: 0.7,
-    can: hasSold,
+    can: ({ sold }) => sold.length > 0,
     async run(window) {
       const { selling, seller } = window.terminal
-      const order = await recentOrder(window, isDue)
-      if (order) await change(window, 'pay back', order.orderId, step => selling.paidBack(seller, step))
+      const [order, to] = [await recentOrder(window, isDue), backTo(window)]
+      if (order)
+        await change(window, 'pay back', order.orderId, step => selling.paidBack(seller, { ...step, to }))
     },
   },
   {
     name: 'serve a guest of a cancelled event',
+    writes: ['cancelling.toGiftCard'],
     weight: 0.7,
-    can: hasSold,
+    can: ({ sold }) => sold.length > 0,
     async run(window) {
       const { selling, seller } = window.terminal
       const order = await recentOrder(window, order => dueCalledOff(order).length > 0)
@@ -111,6 +118,7 @@ export const afterwardOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'correct a payment',
+    writes: ['orders.correctPayment'],
     weight: 1,
     can: hasSold,
     async run(window) {
@@ -124,7 +132,31 @@ export const afterwardOperations: readonly ChaosOperation[] = [
       )
     },
   },
-]
+  {
+    // The exchange that the card was meant for never happens, so any charge becomes a refund due.
+    ...stepOn(
+      'ask for a card',
+      ({ status }) => status === 'sold',
+      ({ terminal }, _, step) => terminal.selling.askCard(terminal.seller, { ...step, amountMinor: 5_00 }),
+    ),
+    writes: ['orders.askCard'],
+    weight: 0.3,
+  },
+  {
+    ...stepOn(
+      'refund by bank transfer',
+      order => dueCalledOff(order).length,
+      ({ terminal }, order, step) =>
+        terminal.selling.paidByBank(terminal.seller, {
+          ...step,
+          lostIn: order.operations,
+          reference: 'Batch 1',
+        }),
+    ),
+    writes: ['cancelling.paidByBank'],
+    weight: 1,
+  },
+] satisfies ChaosOperation[]
 
 async function lastWord(
   window: ChaosWindow,

@@ -3,7 +3,7 @@ import type { SlotRange } from '#shared/selling/block'
 import { slotState } from '#shared/selling/occupancy'
 import { stateOf } from '../../../../data/replica'
 import { venue } from '../../venue'
-import { bestSeats, type ChaosWindow, manager, newIds } from '../window'
+import { bestSeats, type ChaosWindow, manager, newIds, unchecked } from '../window'
 import type { ChaosOperation } from './operation'
 
 const { eventId, hall } = venue
@@ -30,7 +30,7 @@ const someBlocked = (window: ChaosWindow) =>
   window.random.shuffled(blockedSeats(window)).slice(0, 1 + window.random.below(3))
 
 /** Operations that block and unblock seats. */
-export const blockOperations: readonly ChaosOperation[] = [
+export const blockOperations = [
   {
     name: 'block for a while',
     weight: 0.6,
@@ -39,7 +39,7 @@ export const blockOperations: readonly ChaosOperation[] = [
       await block(window, { releaseAt: new Date(clock.now() + 2_000 + random.below(5_000)).toISOString() })
     },
   },
-  { name: 'block', weight: 0.6, run: window => block(window, {}) },
+  { name: 'block', weight: 0.6, run: async window => void (await block(window, {})) },
   {
     name: 'block a basket',
     weight: 0.3,
@@ -87,12 +87,31 @@ export const blockOperations: readonly ChaosOperation[] = [
       if (told.outcome === 'ok') window.held.push({ ...ids, lines: told.value.stored.lines })
     },
   },
-]
+  {
+    name: 'add to a guest list',
+    writes: ['holds.addGuests'],
+    notIn: 'restores',
+    weight: 0.3,
+    async run(window) {
+      const kind = await block(window, {})
+      const guests = [{ name: `Guest ${window.random.below(1_000)}`, count: 1, host: 'Director' }]
+      if (kind)
+        await unchecked(window, 'add to a guest list', () =>
+          window.terminal.holds.addGuests(manager, {
+            eventId,
+            from: { kind, reason: 'Guests' },
+            reason: 'Press',
+            guests,
+          }),
+        )
+    },
+  },
+] satisfies ChaosOperation[]
 
-async function block(window: ChaosWindow, until: { releaseAt?: string }): Promise<void> {
+async function block(window: ChaosWindow, until: { releaseAt?: string }) {
   const { terminal, recorder, random } = window
   const ranges = someSeats(window)
-  if (ranges.length === 0) return
+  if (ranges.length === 0) return undefined
   const step = { operationId: newId(), eventId, ranges, kind: random.pick(kinds), reason: 'Guests', ...until }
   const { operationId } = step
   await recorder.attempt(
@@ -100,4 +119,5 @@ async function block(window: ChaosWindow, until: { releaseAt?: string }): Promis
     { does: 'administer', operationId },
     () => terminal.selling.blocks.block(manager, step),
   )
+  return step.kind
 }

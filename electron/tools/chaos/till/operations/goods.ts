@@ -1,19 +1,19 @@
 import { newId } from '#shared/base/ids'
 import type { WantedPiece } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
-import { type Order, ticketsMinor } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { venue } from '../../venue'
-import { backTo, cardsFor, tendersFor } from '../tenders'
-import { aBasket, type ChaosWindow, hasBasket, newIds } from '../window'
+import { backTo, cardsFor, splitFor, tendersFor } from '../tenders'
+import { aBasket, type ChaosWindow, hasBasket, newIds, totalMinor } from '../window'
 import type { ChaosOperation } from './operation'
 import { aReservation, hasReserved } from './orders'
 import { inSomeSeconds, noteSale, order } from './sales'
 import { change } from './steps'
 
-/** One or two programmes, new gift cards or donations. */
+/** One or two articles, new gift cards or donations. */
 function someGoods({ random }: ChaosWindow): WantedPiece[] {
-  const { articleId, priceMinor } = venue.programme
+  const { articleId, priceMinor } = random.pick(venue.articles)
   return Array.from({ length: 1 + random.below(2) }, () =>
     random.pick<WantedPiece>([
       { kind: 'article', articleId, priceMinor },
@@ -29,9 +29,10 @@ const withGoods = ({ sold }: ChaosWindow) =>
   sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
 
 /** Operations on merchandise, gift cards, donations and deposits. */
-export const goodsOperations: readonly ChaosOperation[] = [
+export const goodsOperations = [
   {
     name: 'sell goods alone',
+    writes: ['selling.sellGoods'],
     weight: 1,
     async run(window) {
       const { terminal, recorder } = window
@@ -49,12 +50,13 @@ export const goodsOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'pay for tickets and goods',
+    writes: ['selling.beginPayment'],
     weight: 2,
     can: hasBasket,
     async run(window) {
       const [basket, goods] = [aBasket(window), someGoods(window)]
       const tenders = window.random.pick([tendersFor, cardsFor])
-      const payments = await tenders(window, ticketsMinor(basket.lines) + goodsMinor(goods))
+      const payments = await tenders(window, totalMinor(window, basket.lines, goods))
       await order(window, basket, 'pay for tickets and goods', (seller, from) =>
         window.terminal.selling.beginPayment(seller, { ...from, goods, payments }),
       )
@@ -62,6 +64,7 @@ export const goodsOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'reserve tickets and goods',
+    writes: ['selling.reserve'],
     weight: 1,
     can: hasBasket,
     async run(window) {
@@ -73,6 +76,7 @@ export const goodsOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'take goods back',
+    writes: ['orders.refund'],
     weight: 1,
     can: window => withGoods(window).length > 0,
     async run(window) {
@@ -86,6 +90,7 @@ export const goodsOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'take a deposit',
+    writes: ['orders.deposit'],
     weight: 5,
     can: hasReserved,
     async run(window) {
@@ -93,10 +98,10 @@ export const goodsOperations: readonly ChaosOperation[] = [
       const reserved = await aReservation(window)
       if (!reserved) return
       const amountMinor = 1 + window.random.below(restMinor(reserved) >> 1)
-      const payment = { method: 'cash', amountMinor, tenderedMinor: amountMinor } as const
+      const payments = await splitFor(window, amountMinor)
       await change(window, 'take a deposit', reserved.orderId, step =>
-        selling.deposit(seller, { ...step, payments: [payment] }),
+        selling.deposit(seller, { ...step, payments }),
       )
     },
   },
-]
+] satisfies ChaosOperation[]

@@ -6,9 +6,10 @@ import type { ChaosOperation } from './operation'
 import { noteSale } from './sales'
 
 /** Manual tickets target the seats that all windows compete for, so they often cause double sales. */
-export const manualTicketOperations: readonly ChaosOperation[] = [
+export const manualTicketOperations = [
   {
     name: 'type in a blank',
+    writes: ['packs.enter'],
     weight: 1,
     async run(window) {
       const { terminal, recorder } = window
@@ -38,4 +39,4 @@ export const manualTicketOperations: readonly ChaosOperation[] = [
       await enter()
     },
   },
-]
+] satisfies ChaosOperation[]

@@ -1,27 +1,32 @@
-import { depositedMinor } from '#shared/orders/deposits'
-import { type Order, type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { refundableMinor } from '#shared/orders/order-rules'
-import { backTo, cardsFor, tendersFor } from '../tenders'
-import { bestSeats, type ChaosWindow, forget, newIds } from '../window'
+import { withSharesOf } from '#shared/events/price-terms'
+import { restMinor } from '#shared/orders/deposits'
+import type { Order, TicketLine } from '#shared/orders/order'
+import { refundableMinor, withLinesInstead } from '#shared/orders/order-rules'
+import type { PlaceSelection } from '#shared/selling/contract'
+import { placeOf } from '../../../../services/selling'
+import { venue } from '../../venue'
+import { backTo, cardsFor, splitFor, tendersFor } from '../tenders'
+import { type ChaosWindow, newIds, placesOfType } from '../window'
 import { letGo, openBasket } from './baskets'
 import type { ChaosOperation } from './operation'
-import { aSale, change, hasSold, recentOrder } from './steps'
+import { aSale, change, hasSold, recentOrder, someTickets, stepOn } from './steps'
 
 /** The reservations from all tills. Each goes to the first till that collects it. */
 const reserved = ({ terminal }: ChaosWindow) =>
   [...terminal.replica.state.reservations.keys()].map(key => key.slice('order:'.length))
 export const hasReserved = (window: ChaosWindow) => reserved(window).length > 0
 
+/** The name of the exchange that keeps a ticket's performance and price. */
+export const changeOfSeats = 'change seats after the sale'
+
 /** Operations on existing orders. */
-export const orderOperations: readonly ChaosOperation[] = [
+export const orderOperations = [
   {
     name: 'refund',
+    writes: ['orders.refund'],
     weight: 2,
     can: hasSold,
-    async run(window) {
-      const { order, lines } = aSale(window)
-      await refund(window, 'refund', order, window.random.pick(lines))
-    },
+    run: window => refund(window, 'refund', aSale(window).order),
   },
   {
     // Simulates a customer going to one window while their companion goes to another.
@@ -30,11 +35,12 @@ export const orderOperations: readonly ChaosOperation[] = [
     can: hasSold,
     async run(window) {
       const order = await recentOrder(window, ({ status, lines }) => status === 'sold' && lines.length > 0)
-      if (order) await refund(window, 'refund another till’s sale', order, window.random.pick(order.lines))
+      if (order) await refund(window, 'refund another till’s sale', order)
     },
   },
   {
     name: 'void',
+    writes: ['orders.void', 'api.cancelOrder'],
     weight: 1,
     can: hasSold,
     async run(window) {
@@ -46,44 +52,52 @@ export const orderOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'exchange',
+    writes: ['orders.exchange'],
     weight: 2,
     can: hasSold,
     async run(window) {
       const { terminal, random } = window
-      const sale = aSale(window)
-      const given = random.pick(sale.lines)
-      const ids = newIds()
-      const wanted = bestSeats(window, 1)
-      if (wanted.length === 0) return
-      const held = await openBasket(window, 'hold to exchange', ids, wanted)
-      if (held.outcome !== 'ok') return
-      const { basketId } = ids
-      const basket = { ...ids, lines: held.value.lines }
-      const moreMinor = ticketsMinor(basket.lines) - given.priceMinor
-      const payments = moreMinor > 0 ? await tendersFor(window, moreMinor) : []
-      const to = backTo(window)
-      const told = await change(window, 'exchange', sale.order.orderId, step =>
-        terminal.selling.exchange(terminal.seller, {
-          ...step,
-          from: [given],
-          basketId,
-          payments,
-          to,
-        }),
-      )
-      if (told !== 'ok') await letGo(window, basket)
-      forget(window, basket)
+      const { order } = aSale(window)
+      const types = [...terminal.replica.state.inventories.values()]
+        .filter(({ event }) => event?.value.status === 'on-sale' && event.value.currency === order.currency)
+        .flatMap(({ ticketTypes }) => [...ticketTypes.values()].map(({ value }) => value))
+        .filter(({ eventId }) => eventId !== venue.soldOut.eventId)
+      if (types.length === 0) return
+      const { eventId, type: ticketType } = random.pick(types)
+      const wanted = placesOfType(window, { eventId, ticketType }, 1 + random.below(2))
+      await exchange(window, 'exchange', order, someTickets(window, order, 2), wanted)
     },
   },
   {
+    name: changeOfSeats,
+    writes: ['orders.exchange'],
+    weight: 1,
+    can: hasSold,
+    async run(window) {
+      const { order } = aSale(window)
+      const [given] = someTickets(window, order)
+      if (given) await exchange(window, changeOfSeats, order, [given], placesOfType(window, given, 1))
+    },
+  },
+  {
+    ...stepOn('write a note', Boolean, ({ terminal }, { note = '' }, step) =>
+      terminal.selling.setNote(terminal.seller, { ...step, note: 'Arrives late', seen: note }),
+    ),
+    writes: ['orders.setNote'],
+    weight: 0.3,
+  },
+  {
     name: 'swap',
+    writes: ['orders.swap'],
     weight: 1,
     can: ({ sold }) => sold.length > 1,
     async run(window) {
       const { terminal, random } = window
       const [one, other] = random.shuffled(window.sold)
-      const place = one?.lines[0]
-      const theirs = other?.lines.find(line => line.ticketType === place?.ticketType)
+      const [place] = one ? someTickets(window, one.order) : []
+      const theirs = (other ? someTickets(window, other.order) : []).find(
+        line => line.ticketType === place?.ticketType,
+      )
       if (!one || !other || !place || !theirs) return
       const told = await change(window, 'swap', one.order.orderId, step =>
         terminal.selling.swap(terminal.seller, {
@@ -96,15 +110,23 @@ export const orderOperations: readonly ChaosOperation[] = [
       if (told !== 'refused') window.sold = window.sold.filter(sale => sale !== other)
     },
   },
-  { name: 'collect', weight: 4, can: hasReserved, run: window => collect(window, 'collect', tendersFor) },
+  {
+    name: 'collect',
+    writes: ['orders.collect'],
+    weight: 4,
+    can: hasReserved,
+    run: window => collect(window, 'collect', tendersFor),
+  },
   {
     name: 'collect by card',
+    writes: ['orders.collect'],
     weight: 3,
     can: hasReserved,
     run: window => collect(window, 'collect by card', cardsFor),
   },
   {
     name: 'extend a reservation',
+    writes: ['orders.extendReservation'],
     weight: 1,
     can: hasReserved,
     async run(window) {
@@ -117,6 +139,7 @@ export const orderOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'release a reservation',
+    writes: ['orders.releaseReservation'],
     weight: 0.5,
     can: hasReserved,
     async run(window) {
@@ -126,20 +149,41 @@ export const orderOperations: readonly ChaosOperation[] = [
       )
     },
   },
-]
+] satisfies ChaosOperation[]
 
-async function refund(
+/** Refunds some tickets, occasionally for less than they cost. */
+async function refund(window: ChaosWindow, operation: string, order: Order): Promise<void> {
+  const { terminal, random } = window
+  const [lines, to] = [someTickets(window, order, 2), backTo(window)]
+  const worthMinor = refundableMinor(order, lines)
+  const amountMinor = random.pick([worthMinor, worthMinor, random.below(worthMinor)])
+  if (lines.length > 0)
+    await change(window, operation, order.orderId, step =>
+      terminal.selling.refund(terminal.seller, { ...step, places: lines.map(placeOf), amountMinor, to }),
+    )
+}
+
+async function exchange(
   window: ChaosWindow,
   operation: string,
   order: Order,
-  place: TicketLine,
+  from: TicketLine[],
+  wanted: PlaceSelection[],
 ): Promise<void> {
   const { selling, seller } = window.terminal
-  const to = backTo(window)
-  const amountMinor = refundableMinor(order, [place])
-  await change(window, operation, order.orderId, step =>
-    selling.refund(seller, { ...step, places: [place], amountMinor, to }),
+  const ids = newIds()
+  const held = await openBasket(window, 'hold to exchange', ids, wanted)
+  if (held.outcome !== 'ok') return
+  const basket = { ...ids, lines: withSharesOf(from, held.value.lines) }
+  const moreMinor = withLinesInstead(order, from, basket.lines).totalMinor - order.totalMinor
+  const isSamePrice = moreMinor === 0 && basket.lines[0]?.priceMinor === from[0]?.priceMinor
+  if (operation === changeOfSeats && !isSamePrice) return letGo(window, basket)
+  const payments = moreMinor > 0 ? await splitFor(window, moreMinor) : []
+  const exchanged = { from, basketId: ids.basketId, payments, to: backTo(window) }
+  const told = await change(window, operation, order.orderId, step =>
+    selling.exchange(seller, { ...step, ...exchanged }),
   )
+  if (told !== 'ok') await letGo(window, basket)
 }
 
 /** Picks a reservation and reads its current state from the cluster. */
@@ -153,6 +197,6 @@ async function collect(window: ChaosWindow, operation: string, tenders: typeof t
   const { selling, seller } = window.terminal
   const order = await aReservation(window)
   if (!order) return
-  const payments = await tenders(window, order.totalMinor - depositedMinor(order))
+  const payments = await tenders(window, restMinor(order))
   await change(window, operation, order.orderId, step => selling.collect(seller, { ...step, payments }))
 }

@@ -30,9 +30,10 @@ function losses(window: ChaosWindow) {
 }
 
 /** One performance is postponed repeatedly, and its customers rebook for the matinee. */
-export const otherDateOperations: readonly ChaosOperation[] = [
+export const otherDateOperations = [
   {
     name: 'sell for an uncertain date',
+    writes: ['selling.sellAtOnce'],
     weight: 2,
     run(window) {
       const ticketType = window.random.pick([venue.floor.ticketType, venue.freeTicketType])
@@ -41,6 +42,7 @@ export const otherDateOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'postpone',
+    writes: ['cancelling.postpone'],
     weight: 1,
     async run(window) {
       const { cancelling, seller } = window.terminal
@@ -54,6 +56,7 @@ export const otherDateOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'give up the old date',
+    writes: ['cancelling.giveUp', 'api.giveUpTickets'],
     weight: 4,
     can: window => withOldTickets(window).length > 0,
     async run(window) {
@@ -67,6 +70,7 @@ export const otherDateOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'take another date',
+    writes: ['cancelling.rebook'],
     weight: 3,
     can: window => losses(window).length > 0,
     async run(window) {
@@ -83,4 +87,4 @@ export const otherDateOperations: readonly ChaosOperation[] = [
       await Promise.all(Array.from({ length: 1 + random.below(2) }, rebook))
     },
   },
-]
+] satisfies ChaosOperation[]

@@ -10,9 +10,10 @@ import { change } from './steps'
 const { eventId, hall } = venue
 
 /** Moves the gala back and forth between its layouts, and sells and refunds the affected seats. */
-export const planOperations: readonly ChaosOperation[] = [
+export const planOperations = [
   {
     name: 'move to the other plan',
+    writes: ['moves.move'],
     weight: 1,
     async run({ terminal, recorder }) {
       const asked = { eventId, plan: planOf(hasPit(terminal) ? 'usual' : 'pit') }
@@ -43,4 +44,4 @@ export const planOperations: readonly ChaosOperation[] = [
       )
     },
   },
-]
+] satisfies ChaosOperation[]

@@ -1,10 +1,9 @@
 import { Refusal } from '#shared/contract/refusals'
-import { type Order, ticketsMinor } from '#shared/orders/order'
+import type { Order } from '#shared/orders/order'
 import type { PlaceSelection, SaleReceipt } from '#shared/selling/contract'
-import { cash } from '../../../testing/terminal'
 import { venue } from '../../venue'
 import type { RecordedOutcome } from '../recorder'
-import { cardsFor, tendersFor } from '../tenders'
+import { cardsFor, cash, splitFor, tendersFor } from '../tenders'
 import {
   aBasket,
   anyPlaces,
@@ -16,6 +15,7 @@ import {
   priceMinor,
   remember,
   something,
+  totalMinor,
 } from '../window'
 import type { ChaosOperation } from './operation'
 
@@ -27,8 +27,14 @@ export const inSomeSeconds = ({ clock, random }: ChaosWindow) =>
   new Date(clock.now() + 3_000 + random.below(8_000)).toISOString()
 
 /** Operations that create orders. */
-export const saleOperations: readonly ChaosOperation[] = [
-  { name: 'commit', weight: 8, can: hasBasket, run: window => commit(window, aBasket(window)) },
+export const saleOperations = [
+  {
+    name: 'commit',
+    writes: ['selling.commit'],
+    weight: 8,
+    can: hasBasket,
+    run: window => commit(window, aBasket(window)),
+  },
   {
     name: 'commit, clicked twice',
     weight: 1,
@@ -44,7 +50,7 @@ export const saleOperations: readonly ChaosOperation[] = [
     can: hasBasket,
     async run(window) {
       const basket = aBasket(window)
-      const payments = await tendersFor(window, ticketsMinor(basket.lines), 1)
+      const payments = await tendersFor(window, totalMinor(window, basket.lines), 1)
       await order(window, basket, 'commit with a gift card', (seller, from) =>
         window.terminal.selling.commit(seller, { ...from, payments }),
       )
@@ -52,23 +58,49 @@ export const saleOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'commit with a voucher',
+    writes: ['selling.commit'],
     weight: 2,
     can: hasBasket,
     async run(window) {
       const { terminal, recorder, random } = window
       const basket = aBasket(window)
-      const vouchers = [random.pick(venue.vouchers)]
+      const vouchers = [
+        random.pick(venue.vouchers),
+        ...random.shuffled(venue.moreVouchers).slice(2 + random.below(2)),
+      ]
       const quoted = await recorder.attempt('quote', { does: 'nothing-checked' }, () =>
         terminal.selling.quote({ basketId: basket.basketId, vouchers }),
       )
       if (quoted.outcome !== 'ok') return
-      const payments = await tendersFor(window, quoted.value.totalMinor)
+      const payments = await splitFor(window, quoted.value.totalMinor)
       await order(window, basket, 'commit with a voucher', (seller, from) =>
         terminal.selling.commit(seller, { ...from, vouchers, payments }),
       )
     },
   },
-  { name: 'sell at once', weight: 5, run: window => sellAtOnce(window, something(window)) },
+  {
+    name: 'sell for collection',
+    writes: ['selling.commit'],
+    weight: 1,
+    can: hasBasket,
+    async run(window) {
+      const basket = aBasket(window)
+      const payments = await splitFor(window, totalMinor(window, basket.lines))
+      await order(window, basket, 'sell for collection', (seller, from) =>
+        window.terminal.selling.commit(seller, {
+          ...from,
+          payments,
+          collector: { customerName: 'Ada Collect' },
+        }),
+      )
+    },
+  },
+  {
+    name: 'sell at once',
+    writes: ['selling.sellAtOnce'],
+    weight: 5,
+    run: window => sellAtOnce(window, something(window)),
+  },
   {
     // These places are uncontested, so they are still available when delayed copies of the sale arrive.
     name: 'sell standing places at once',
@@ -77,6 +109,7 @@ export const saleOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'reserve',
+    writes: ['selling.reserve', 'audience.reserve'],
     weight: 2,
     can: hasBasket,
     async run(window) {
@@ -88,18 +121,19 @@ export const saleOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'begin to pay by card',
+    writes: ['selling.beginPayment', 'audience.buy'],
     weight: 2,
     can: hasBasket,
     async run(window) {
       const basket = aBasket(window)
-      const payments = await cardsFor(window, ticketsMinor(basket.lines))
+      const payments = await cardsFor(window, totalMinor(window, basket.lines))
       await order(window, basket, 'begin to pay by card', (seller, from) =>
         window.terminal.selling.beginPayment(seller, { ...from, payments }),
       )
     },
   },
   {
-    name: 'settle',
+    name: 'settle', writes: ['selling.settle', 'orders.settleStep'],
     weight: 10,
     can: ({ unsettled }) => unsettled.length > 0,
     async run({ unsettled, random }) {
@@ -116,7 +150,7 @@ export const saleOperations: readonly ChaosOperation[] = [
       await unsettled.shift()?.settle()
     },
   },
-]
+] satisfies ChaosOperation[]
 
 export async function sellAtOnce(window: ChaosWindow, wanted: PlaceSelection[]): Promise<void> {
   const { terminal, recorder } = window
@@ -133,7 +167,7 @@ export async function sellAtOnce(window: ChaosWindow, wanted: PlaceSelection[]):
 }
 
 export function commit(window: ChaosWindow, basket: ChaosBasket): Promise<void> {
-  const payments = cash(ticketsMinor(basket.lines))
+  const payments = cash(totalMinor(window, basket.lines))
   return order(window, basket, 'commit', (seller, from) =>
     window.terminal.selling.commit(seller, { ...from, payments }),
   )

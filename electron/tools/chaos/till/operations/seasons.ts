@@ -1,15 +1,17 @@
 import { venue } from '../../venue'
-import { newIds } from '../window'
+import { newIds, unchecked } from '../window'
 import { openBasket } from './baskets'
+import { commitForCustomer } from './customers'
 import type { ChaosOperation } from './operation'
-import { commit } from './sales'
+import { inSomeSeconds } from './sales'
 
 const { packageId, eventIds, choose } = venue.season
 
 /** Operations that sell season tickets. The other operations then exchange, refund and scan their individual dates. */
-export const seasonOperations: readonly ChaosOperation[] = [
+export const seasonOperations = [
   {
     name: 'sell a season ticket',
+    writes: ['selling.commit'],
     weight: 2,
     async run(window) {
       const { terminal, random } = window
@@ -27,7 +29,19 @@ export const seasonOperations: readonly ChaosOperation[] = [
       if (told.outcome !== 'ok') return
       const basket = { ...ids, lines: told.value.lines }
       window.held.push(basket)
-      await commit(window, basket)
+      await commitForCustomer(window, basket)
     },
   },
-]
+  {
+    name: 'renew the season tickets',
+    writes: ['seasons.renew'],
+    notIn: 'restores',
+    weight: 0.2,
+    can: ({ sold }) => sold.some(({ order }) => order.buyer && order.lines.some(({ season }) => season)),
+    run(window) {
+      const { seasons, seller } = window.terminal
+      const renewal = { packageId: venue.nextSeason.packageId, until: inSomeSeconds(window) }
+      return unchecked(window, 'renew the season tickets', () => seasons.renew(seller, renewal))
+    },
+  },
+] satisfies ChaosOperation[]

@@ -1,13 +1,46 @@
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
-import type { Order, StepId } from '#shared/orders/order'
+import { withTicketIds } from '#shared/orders/entries/index'
+import type { Order, StepId, TicketLine } from '#shared/orders/order'
+import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { ticketIdOf } from '#shared/orders/ticket-id'
 import type { KeyValue } from '../../../../cluster/etcd/model'
 import { keyspace } from '../../../../data/keyspace'
+import { seededRandom } from '../../../../services/demo/venue/random'
 import { type ChaosSale, type ChaosWindow, remember } from '../window'
 
 export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines.length > 0)
 export const aSale = ({ sold, random }: ChaosWindow): ChaosSale =>
   random.pick(sold.filter(({ lines }) => lines.length > 0))
+
+/** Picks up to `most` of an order's tickets. The choice does not depend on their order, which an exchange changes. */
+export function someTickets({ random }: ChaosWindow, order: Order, most = 3): TicketLine[] {
+  const kept = keptLines(withTicketIds(order)).sort((a, b) => (ticketIdOf(a) < ticketIdOf(b) ? -1 : 1))
+  const some = random.shuffled(kept).slice(0, 1 + random.below(most))
+  return some.flatMap(place => keptLines(order).find(line => isSamePlace(line, place)) ?? [])
+}
+
+/** The window's orders that satisfy `fits`, as it last saw them. */
+const known = ({ sold }: ChaosWindow, fits: (order: Order) => unknown) =>
+  sold.map(({ order }) => order).filter(fits)
+
+/** Defines an operation that performs one step on one of the window's orders. */
+export const stepOn = (
+  name: string,
+  fits: (order: Order) => unknown,
+  work: (window: ChaosWindow, order: Order, step: StepId) => Promise<Order>,
+) => ({
+  name,
+  can: (window: ChaosWindow) => known(window, fits).length > 0,
+  async run(window: ChaosWindow) {
+    const order = window.random.pick(known(window, fits))
+    // A retry must make the same choices.
+    const seed = window.random.next()
+    await change(window, name, order.orderId, step =>
+      work({ ...window, random: seededRandom(seed) }, order, step),
+    )
+  },
+})
 
 /** How many orders to check when looking for a suitable one. */
 const lookedAt = 12
@@ -63,15 +96,6 @@ export async function change(
 }
 
 /** Remembers the order's unrefunded tickets, for this window's later operations. */
-function note(window: ChaosWindow, order: Order): void {
-  const isBack = (line: Order['lines'][number]) =>
-    order.refunds.some(({ lines }) =>
-      lines.some(
-        ({ eventId, areaId, slot }) =>
-          eventId === line.eventId && areaId === line.areaId && slot === line.slot,
-      ),
-    )
-  const lines =
-    order.status === 'sold' || order.status === 'paying' ? order.lines.filter(line => !isBack(line)) : []
-  remember(window, order, lines)
+export function note(window: ChaosWindow, order: Order): void {
+  remember(window, order, order.status === 'reserved' ? [] : keptLines(order))
 }

@@ -3,6 +3,7 @@ import { stateOf } from '../../../../data/replica'
 import { pricesMinor, venue } from '../../venue'
 import { type ChaosWindow, manager } from '../window'
 import type { ChaosOperation } from './operation'
+import { aSale, hasSold, someTickets } from './steps'
 
 /** The event that is cancelled once half its places are taken, which happens late in a chaos test. */
 const calledOff = ({ terminal }: ChaosWindow) => {
@@ -13,7 +14,7 @@ const calledOff = ({ terminal }: ChaosWindow) => {
 }
 
 /** Operations that change the venue while it is on sale. */
-export const venueOperations: readonly ChaosOperation[] = [
+export const venueOperations = [
   {
     name: 'edit a price',
     weight: 0.6,
@@ -51,10 +52,26 @@ export const venueOperations: readonly ChaosOperation[] = [
     },
     run: window => cancel(window, 'go on with a cancellation'),
   },
-]
+  {
+    // In a chaos test, this would soon leave nothing to sell.
+    name: 'cancel any event',
+    writes: ['events.cancel'],
+    notIn: 'chaos',
+    weight: 1,
+    can: hasSold,
+    run(window) {
+      const [ticket] = someTickets(window, aSale(window).order)
+      return cancel(window, 'cancel any event', ticket?.eventId)
+    },
+  },
+] satisfies ChaosOperation[]
 
-async function cancel({ terminal, recorder }: ChaosWindow, operation: string): Promise<void> {
+async function cancel(
+  { terminal, recorder }: ChaosWindow,
+  operation: string,
+  eventId: string = venue.calledOff.eventId,
+): Promise<void> {
   await recorder.attempt(operation, { does: 'nothing-checked' }, () =>
-    terminal.events.cancel(manager, { eventId: venue.calledOff.eventId }),
+    terminal.events.cancel(manager, { eventId }),
   )
 }

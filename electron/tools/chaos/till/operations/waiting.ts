@@ -16,9 +16,10 @@ const openOffers = (window: ChaosWindow) =>
   )
 
 /** A few places are released over and over, for both waiting-list and walk-up customers. */
-export const waitingOperations: readonly ChaosOperation[] = [
+export const waitingOperations = [
   {
     name: 'join the waiting list',
+    writes: ['waiting.enter'],
     weight: 0.8,
     can: window => entries(window).filter(({ orderId }) => !orderId).length < 2,
     async run({ terminal: { customers, waiting, seller }, recorder }) {
@@ -34,6 +35,7 @@ export const waitingOperations: readonly ChaosOperation[] = [
   },
   {
     name: 'pass an offer on',
+    writes: ['waiting.passOn'],
     weight: 0.8,
     can: window => openOffers(window).length > 0,
     async run(window) {
@@ -62,4 +64,4 @@ export const waitingOperations: readonly ChaosOperation[] = [
       })
     },
   },
-]
+] satisfies ChaosOperation[]

@@ -97,7 +97,8 @@ export function settlePaymentPlan(
   const lastWord = { by, ...('reason' in word && { reason: word.reason }) }
   return async (order, numbers) => {
     const card = requireOpen(order, word.paymentId)
-    const settled: Payment = { ...card, ...printed }
+    // A charge counts on the day that it is confirmed, like its posting.
+    const settled: Payment = { ...card, ...printed, ...(outcome !== 'not-charged' && { at: numbers.at }) }
     const withCard = (after: Payment) => order.payments.map(payment => (payment === card ? after : payment))
     if (order.status !== 'paying') {
       const isCharged = outcome !== 'not-charged'

@@ -11,7 +11,7 @@ const giftShare = 0.15
 
 /** The customer hands over enough to cover any rounding. */
 export const cash = (amountMinor: number): ChaosTender[] => [
-  { method: 'cash', amountMinor, tenderedMinor: amountMinor && amountMinor + 1_00 },
+  { method: 'cash', amountMinor, tenderedMinor: amountMinor && Math.ceil((amountMinor + 5) / 10_00) * 10_00 },
 ]
 
 /** Pays in cash, or with a gift card's balance and the rest in cash. All tills use the same few gift cards. */

@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand'
 import { newId } from '#shared/base/ids'
 import type { TerminalClient } from '#shared/contract/index'
+import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
@@ -145,8 +146,8 @@ function followExchange(
     if (exchange?.stands.is === 'waiting' && isFree(till) && till.underWay === 0)
       useExchange.setState({ exchange: { ...exchange, stands: { is: 'choosing' } } })
   }
-  const show = (order: Order, payments = order.payments) => {
-    useExchange.setState(state => withOrder(state, { ...order, payments }))
+  const show = (order: Order, { firstPayments: payments = order.payments, used }: OrderView) => {
+    useExchange.setState(state => withOrder(state, { ...order, payments }, used))
     exchanging.follow(order)
   }
   return [
@@ -173,7 +174,7 @@ function followOrder<State>(
   orders: OrderViewClient,
   store: StoreApi<State>,
   idIn: (state: State) => string | undefined,
-  show: (order: Order, firstPayments?: Order['payments']) => void,
+  show: (order: Order, view: OrderView) => void,
 ) {
   let followed: { orderId: string; stop(): void } | undefined
   const follow = () => {
@@ -184,8 +185,8 @@ function followOrder<State>(
     if (orderId === undefined) return
     const stop = followFeed({
       open: (_resume, signal) => orders.view({ orderId }, { signal }),
-      onSnapshot: ({ order, firstPayments }) => show(order, firstPayments),
-      onChange: ({ order, firstPayments }) => show(order, firstPayments),
+      onSnapshot: (view: OrderView) => show(view.order, view),
+      onChange: (view: OrderView) => show(view.order, view),
       onRefused: feedRefused,
     })
     followed = { orderId, stop }

@@ -57,6 +57,7 @@ export function useSupervisor(step: StepName, given?: ApprovalFacts) {
 
   return {
     isNeeded,
+    admitted: given?.admitted,
     /** The input that is still missing. */
     missing: isNeeded && !isTyped ? asked : undefined,
     fields: { approvers, mayBeAlone, value: by, onValue: setTyped },

@@ -1,10 +1,11 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
-import { reads, writes } from '../contract/procedure'
+import { reads, writes, writesStep } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { event, instant, reasonForGuests } from '../events/event'
 import { order, paymentMethod } from '../orders/order'
 import { place } from '../selling/contract'
+import { approval } from '../users/approvals-contract'
 
 /** One part of a party's payment. `taken` means that the party still has its tickets, so a cancellation would refund this part. */
 const part = z.looseObject({
@@ -109,8 +110,10 @@ export const cancellingContract = {
     .output(z.looseObject({}))
     .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
   /** Takes back tickets that were bought for a postponed performance's old date, and records their refund as due. */
-  giveUp: writes('cashier')
-    .input(step.extend({ eventId: id, places: z.array(place).min(1).max(2_000) }))
+  giveUp: writesStep('refund')
+    .input(
+      step.extend({ approval: approval.optional(), eventId: id, places: z.array(place).min(1).max(2_000) }),
+    )
     .output(order)
     .errors({ ...cannotChange, ...refusing('NOT_ITS_TICKETS', 'APPROVAL_NEEDED', 'GIFT_TOO_LOW') }),
   /** Puts the refunds due for cancelled or postponed performances on a new gift card. */

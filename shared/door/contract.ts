@@ -65,7 +65,13 @@ const party = z.object({
 export type DoorParty = z.infer<typeof party>
 
 /** Counts of the paid tickets valid on the day: sold, admitted and still inside. */
-const tally = z.object({ sold: z.number(), came: z.number(), inside: z.number() })
+const tally = z.object({
+  sold: z.number(),
+  came: z.number(),
+  inside: z.number(),
+  /** Further arrivals, whose tickets have been refunded or exchanged for another performance. */
+  returned: z.number().optional(),
+})
 export type DoorTally = z.infer<typeof tally>
 
 export const doorChoice = z.object({
@@ -151,7 +157,7 @@ export const ushersContract = {
   /** Admits members of a party without a scan. */
   admit: withoutCluster
     .input(
-      request.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(200)).min(1).max(2_000) }),
+      request.extend({ orderId: id, eventId: id, ticketIds: z.array(z.string().max(400)).min(1).max(2_000) }),
     )
     .output(verdicts),
   /** Undoes everything this door recorded under a `scanId`. Idempotent. */
@@ -176,6 +182,8 @@ const exception = passed.extend({
   why: z.string(),
   isOverruled: z.boolean(),
   by: z.string().optional(),
+  /** Who approved taking the admitted ticket back. `isAlone` means that it was a cashier without a supervisor. */
+  approval: z.object({ approvedBy: z.string(), isAlone: z.boolean().optional() }).optional(),
   before: passed.optional(),
   orderId: z.string(),
   ...verdict.pick({ seat: true, number: true, name: true }).shape,

@@ -3,8 +3,8 @@ import type { TicketCode } from '../codes/ticket-code'
 import { movesOf, scannedPaper } from '../moves/moved-tickets'
 import { oldPapersOf } from '../orders/elsewhere'
 import { withTicketIds } from '../orders/entries'
-import type { Order, Place, TicketLine } from '../orders/order'
-import { isGivenAway, isSamePlace, keptLines } from '../orders/order-rules'
+import type { Order, OrderStep, Place, TicketLine } from '../orders/order'
+import { isGivenAway, isSamePlace, keptLines, returnedLines } from '../orders/order-rules'
 import { hasValidTickets, stateOf } from '../orders/order-states'
 import { doorIdOf, placeId } from '../orders/ticket-id'
 
@@ -24,6 +24,8 @@ export interface ListedTicket
   /** The ticket exists only as this barcode from the venue's previous system, shared by its whole party. */
   partyCode?: string | undefined
   gone?: 'refunded' | 'replaced' | undefined
+  /** Set if the step that took this ticket back needed approval for admitted tickets. */
+  approval?: OrderStep['tookAdmitted']
 }
 
 /** The order data available to a door. It excludes amounts and addresses. */
@@ -66,9 +68,16 @@ export function listedOrder(stored: Order, name: string | undefined): ListedOrde
   const { orderId, number, exchanges = [], goods = [], blankOf } = order
   const kept = new Set(keptLines(order))
   const given = kept.size > 0 ? 'replaced' : 'refunded'
+  const approvals = approvalsIn(order)
+  const goneAs = (gone: ListedTicket['gone'], line: TicketLine): ListedTicket => ({
+    ...listedTicket(order, line, gone),
+    approval: approvals.get(line),
+  })
   const tickets = [
-    ...order.lines.map(line => listedTicket(order, line, kept.has(line) ? undefined : 'refunded')),
-    ...exchanges.flatMap(({ from }) => from.map(line => listedTicket(order, line, given))),
+    ...order.lines.map(line =>
+      kept.has(line) ? listedTicket(order, line, undefined) : goneAs('refunded', line),
+    ),
+    ...exchanges.flatMap(({ from }) => from.map(line => goneAs(given, line))),
   ]
   return {
     orderId,
@@ -106,6 +115,14 @@ export function listedOrder(stored: Order, name: string | undefined): ListedOrde
       },
     }),
   }
+}
+
+function approvalsIn(order: Order): Map<TicketLine, ListedTicket['approval']> {
+  const takenIn = (step: OrderStep) =>
+    order.exchanges?.find(({ operationId }) => operationId === step.operationId)?.from ??
+    (stateOf(order).keepsPlacesAs === 'none' ? order.lines : returnedLines(order)(step.operationId))
+  const approved = (order.steps ?? []).filter(step => step.tookAdmitted)
+  return new Map(approved.flatMap(step => takenIn(step).map(line => [line, step.tookAdmitted])))
 }
 
 /** The tickets removed from the order, without duplicates. Tickets that only changed seats are not included. */

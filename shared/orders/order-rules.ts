@@ -23,6 +23,12 @@ export function keptLines(order: Pick<Order, 'status' | 'lines' | 'refunds'>): T
   return kept
 }
 
+/** How many of these tickets have been admitted, according to the `used` list of their order's view. */
+export const admittedAmong = (
+  places: readonly Place[],
+  used: readonly { place?: Place | undefined }[] = [],
+): number => used.filter(({ place }) => place && places.some(one => isSamePlace(one, place))).length
+
 /** Returns a function that lists the lines that a step returned. If a place has two lines, the earlier one went first. */
 export function returnedLines({
   lines,

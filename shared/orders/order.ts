@@ -278,6 +278,10 @@ const orderStep = z.looseObject({
   isRecordLost: z.boolean().optional(),
   /** For a recovery: the receipts whose amounts could not be posted back to their shift. */
   unbooked: z.array(z.string()).optional(),
+  /** The step took back admitted tickets. `lastAt` is the latest of their arrivals, by the doors' clocks. */
+  tookAdmitted: z
+    .looseObject({ approvedBy: nameId, isAlone: z.boolean().optional(), lastAt: instant })
+    .optional(),
   shift: shiftMark.optional(),
 })
 export type OrderStep = z.infer<typeof orderStep>

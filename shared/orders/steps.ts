@@ -4,7 +4,8 @@ import type { OrderStateName } from './order-states'
 /**
  * When a cashier needs a supervisor's approval for a step. `late`: after the time allowed for correcting a mistake.
  * `comps`: when the step gives tickets away. `gives`: when it gives tickets away or refunds money. `other-way`: when a
- * refund is paid by a different method from the one that was due.
+ * refund is paid by a different method from the one that was due. Under every rule but `never`, a step also needs
+ * approval if it takes back a ticket that has been admitted.
  */
 type ApprovalRule = 'never' | 'always' | 'late' | 'comps' | 'gives' | 'other-way'
 
@@ -102,6 +103,8 @@ export interface ApprovalFacts {
   comps?: number
   /** The amount refunded to the customer. */
   backMinor?: number
+  /** The number of admitted tickets that the step takes back. */
+  admitted?: number
   /** The step comes after its time limit. */
   isLate?: boolean
   isOtherWay?: boolean
@@ -109,9 +112,11 @@ export interface ApprovalFacts {
 
 export function takesApproval(
   step: StepName,
-  { comps = 0, backMinor = 0, isLate = false, isOtherWay = false }: ApprovalFacts = {},
+  { comps = 0, backMinor = 0, admitted = 0, isLate = false, isOtherWay = false }: ApprovalFacts = {},
 ): boolean {
-  switch (steps[step].approval) {
+  const { approval } = steps[step]
+  if (admitted > 0) return approval !== 'never'
+  switch (approval) {
     case 'never':
       return false
     case 'always':

@@ -16,7 +16,7 @@ export interface DoorClusterLink {
   lookUp(codes: readonly string[]): Promise<void>
   /**
    * Adds the passages to their entries.
-   * @returns false if an entry has changed since `read`, in which case the list is updated with the new value
+   * @returns false if an entry or the order has changed since `read`, in which case the list gets the new entries
    */
   write(scans: readonly DoorScan[], read: DoorKeyValues): Promise<boolean>
   /** Schedules an upload of the pending scans. */

@@ -25,6 +25,7 @@ export function entriesRoutes(
   const { replica, door } = terminal
   const { list, looks } = door
   const onWritten = (revision: number) => replica.reached(revision).then(looks.wake)
+  const nameOf = (username: string) => replica.state.staff.get(username)?.name ?? username
 
   function entriesOf(eventId: string, earlier: readonly DoorException[]): DoorEntries {
     const performance = list.performance(eventId)
@@ -37,7 +38,8 @@ export function entriesRoutes(
       heads: performance ? headsAt(door, [performance]) : 0,
       exceptions: [...exceptionsAt(list, eventId), ...earlier].map(one => ({
         ...one,
-        by: replica.state.staff.get(one.by ?? '')?.name ?? one.by,
+        by: one.by && nameOf(one.by),
+        approval: one.approval && { ...one.approval, approvedBy: nameOf(one.approval.approvedBy) },
       })),
       allowsReentry: performance?.allowsReentry ?? false,
       prices: [...names].map(([priceType, name]) => ({

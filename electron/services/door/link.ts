@@ -49,8 +49,12 @@ export function createLink(
       values.set(key, { ...before, passages: withPassages(before?.passages ?? [], [scan.passage]) })
     }
     const keys = [...values.keys()]
+    // If the ticket has been taken back since its order was read, the door decides again.
+    const orderKeys = [orderKey(scans[0]?.strayOf ?? scans[0]?.orderId ?? noOrder)].filter(key =>
+      read.has(key),
+    )
     const { succeeded, results } = await connection.txn({
-      compare: keys.map(key => unchanged(key, read.get(key)?.modRevision ?? 0)),
+      compare: [...keys, ...orderKeys].map(key => unchanged(key, read.get(key)?.modRevision ?? 0)),
       success: [...values].map(([key, value]) => put(key, entry.encode(value))),
       failure: keys.map(get),
     })

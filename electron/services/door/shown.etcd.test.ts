@@ -33,7 +33,7 @@ it('produces the same counts and lists as the reports', async () => {
   door.connect(undefined)
   expect(await resultOf(door, codeOf(sold, 2), { way: 'out' })).toBe('out')
   await door.link.handingIn.look()
-  expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1 })
+  expect(tallyOf(door, door.list.near())).toEqual({ sold: 3, came: 1, inside: 1, returned: 1 })
   await expect.poll(exceptions(door)).toEqual(['refunded-since'])
 
   await bringToTonight(venue.keys, eventId, { start: new Date(Date.now() - hourMs).toISOString() })

@@ -28,7 +28,7 @@ export const ticketsAt = ({ tickets }: ListedOrder, { eventId }: { eventId: stri
   tickets.filter(ticket => ticket.eventId === eventId && !ticket.gone)
 
 export function tallyOf({ list, own }: Knowledge, performances: readonly DoorPerformance[]): DoorTally {
-  const tally = { sold: 0, came: 0, inside: 0 }
+  const tally: DoorTally = { sold: 0, came: 0, inside: 0 }
   function count(passages: readonly Passage[], cameUnscanned: boolean): void {
     tally.sold++
     if (!cameUnscanned && !arrivalIn(passages)) return
@@ -41,6 +41,16 @@ export function tallyOf({ list, own }: Knowledge, performances: readonly DoorPer
     )
     const usual = list.dayOf(performance)
     for (const order of list.orders.values()) {
+      const isCounted = !performance.isCancelled && !isVoidedManualTicket(order)
+      for (const ticket of isCounted && order.tickets.some(({ gone }) => gone) ? goneTickets(order) : []) {
+        const key = keyOf({
+          ...ticket,
+          day: (days.get(ticket.ticketType) ?? usual).day,
+          orderId: order.orderId,
+        })
+        if (ticket.eventId === performance.eventId && arrivalIn(own.passagesOf(key)))
+          tally.returned = (tally.returned ?? 0) + 1
+      }
       if (!order.isPaid) continue
       const isBlank = list.needsNoScan(order, performance)
       if (isBlank && order.blank?.isWithoutPlace)
@@ -221,7 +231,7 @@ function straysOf(
   }))
 }
 
-/** Everyone who was admitted twice or without a valid ticket, or refunded afterwards, according to the cluster's scans. */
+/** Everyone who was admitted twice or without a valid ticket, or refunded or exchanged afterwards, according to the cluster's scans. */
 export function exceptionsAt(list: DoorList, eventId: string): DoorException[] {
   const performance = list.performance(eventId)
   if (!performance) return []
@@ -240,12 +250,17 @@ export function exceptionsAmong(
   for (const [key, stored] of entries) {
     const [eventId, , orderId = '', ticketId] = keyspace.entry.parts(key) ?? []
     const { number, name, tickets } = orders.get(orderId) ?? {}
-    const seat = tickets?.find(one => one.eventId === eventId && one.ticketId === ticketId)
+    const seats = tickets?.filter(one => one.eventId === eventId && one.ticketId === ticketId) ?? []
+    const [seat] = seats
     const passages = passagesThatCount(stored.passages)
     const exceptions = exceptionsIn(passages)
     const first = arrivalIn(passages)
-    if (first && seat?.gone === 'refunded' && exceptions[0]?.passage !== first && !isCalledOff)
-      exceptions.push({ passage: first, why: 'refunded-since', before: undefined })
+    const approval = seats.find(
+      one => first && one.approval && Date.parse(first.at) <= Date.parse(one.approval.lastAt),
+    )?.approval
+    const since = seat?.gone === 'refunded' ? 'refunded-since' : (seat?.gone || approval) && 'exchanged-since'
+    if (first && since && exceptions[0]?.passage !== first && !isCalledOff)
+      exceptions.push({ passage: first, why: since, before: undefined })
     for (const { passage, why, before } of exceptions) {
       const { scanId, by, despite } = passage
       const stray = passage.number && [...orders.values()].find(order => order.number === passage.number)
@@ -256,6 +271,7 @@ export function exceptionsAmong(
         why,
         isOverruled,
         by,
+        approval: passage === first ? approval : undefined,
         before: before && list.passed(before),
         orderId: stray ? stray.orderId : orderId,
         number: number ?? passage.number,

@@ -4,7 +4,15 @@ import { createOrders } from './service'
 export { otherDatesOf } from './called-off'
 export { followSteps } from './changed-lately'
 export { collectCode, ensureCollectSecret } from './collect-code'
-export { cameOf, type Entered, readEarlierEntries, readEntries, strayCodeId, strayTicketId } from './entries'
+export {
+  admittedBetween,
+  cameOf,
+  type Entered,
+  readEarlierEntries,
+  readEntries,
+  strayCodeId,
+  strayTicketId,
+} from './entries'
 export { asFirstPaid } from './first-paid'
 export { type EventParty, manualTicketOrderIds, orderIdsOf, orderIdsToRefund } from './of-event'
 export { ordersWithOldCode } from './old-codes'

@@ -4,7 +4,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { KeyValue } from '../../cluster/etcd/model'
-import { mirror } from '../../cluster/etcd/watch'
+import { type Mirror, type MirrorOptions, mirror } from '../../cluster/etcd/watch'
 import { keyspace } from '../../data/keyspace'
 import { type FeedItem, type ReplicaState, withEventsNow } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
@@ -23,7 +23,7 @@ interface ViewOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'> {
 /** An order's page reads the audit records for at most this many recent steps. */
 const stepsAtMost = 60
 
-/** Follows one order, yielding its current state and then its state after each change at any till. */
+/** Follows one order, yielding its current state and then its state after each change at any till and each scan. */
 export function createOrderViews({ connection, replica, clock, buyers, log }: ViewOptions) {
   const viewOf = async (order: Order): Promise<OrderView> => {
     const steps = (order.steps ?? []).slice(-stepsAtMost)
@@ -71,6 +71,23 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
         if (kv?.key === key) now = { kv, revision }
         wake()
       }
+      let shown: typeof now
+      const showAgain = () => !now && shown && changed(shown.kv, shown.revision)
+      let scans: Mirror | undefined
+      const followScans = (after: MirrorOptions['after']) =>
+        mirror({
+          connection,
+          prefix: keyspace.entry.prefix(),
+          snapshotPrefixes: [key],
+          after,
+          log,
+          onSnapshot: () => ({ take() {}, done: showAgain }),
+          onChanges(_revision, changes) {
+            if (changes.some(change => change.type === 'put' && change.kv.key.includes(`:${orderId}:`)))
+              showAgain()
+          },
+          onState: () => {},
+        })
       const watching = mirror({
         connection,
         prefix: key,
@@ -83,6 +100,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
             },
             done: snapshot => {
               epoch = snapshot.clusterId
+              if (!signal?.aborted) scans ??= followScans(snapshot)
               changed(found, snapshot.revision)
             },
           }
@@ -92,10 +110,8 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
         },
         onState: () => {},
       })
-      let shown: typeof now
       const stopListening = replica.onChange(({ edited }) => {
-        if (!now && shown && [...edited].some(eventId => shown?.kv.value.includes(eventId)))
-          changed(shown.kv, shown.revision)
+        if ([...edited].some(eventId => shown?.kv.value.includes(eventId))) showAgain()
       })
       const stop = () => wake()
       signal?.addEventListener('abort', stop)
@@ -117,6 +133,7 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
         signal?.removeEventListener('abort', stop)
         stopListening()
         watching.close()
+        scans?.close()
       }
     },
   }

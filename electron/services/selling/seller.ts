@@ -11,6 +11,8 @@ export interface Seller {
 /** The user who carries out a step, and who approved it. Managers and admins approve their own steps. */
 export interface Approved extends Seller {
   approvedBy: string | undefined
+  /** Who approved the step in advance by postponing its performance. This does not cover admitted tickets. */
+  coveredBy?: string
   /** The reason given by a cashier who works alone and has approved their own step. */
   aloneBecause?: string | undefined
   /** The id of an integration's API call, which is stored in any order that the call creates. */
@@ -23,12 +25,9 @@ export interface Approved extends Seller {
  * The approver for a step's audit record; empty if the step needs no approval.
  * @throws Refusal `APPROVAL_NEEDED`
  */
-export function approvalOf(
-  { approvedBy }: Approved,
-  step: StepName,
-  given: ApprovalFacts,
-): { approvedBy?: string } {
+export function approvalOf(by: Approved, step: StepName, given: ApprovalFacts): { approvedBy?: string } {
   if (!takesApproval(step, given)) return {}
+  const approvedBy = given.admitted ? by.approvedBy : (by.coveredBy ?? by.approvedBy)
   if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
   return { approvedBy }
 }

@@ -29,6 +29,13 @@ const late = { ...guest, seat, at: '2026-11-20T19:11:00.000Z', till: 'Foyer' }
 const exceptions: DoorException[] = [
   { ...late, scanId: 'a', why: 'already-in', before: used, door: '1', isOverruled: false },
   { ...late, scanId: 'b', why: 'refunded', isOverruled: true, by: 'mara' },
+  {
+    ...late,
+    scanId: 'c',
+    why: 'exchanged-since',
+    isOverruled: false,
+    approval: { approvedBy: 'Ines Okafor' },
+  },
 ]
 
 export const states: Record<string, GalleryState> = {
@@ -78,7 +85,7 @@ export const states: Record<string, GalleryState> = {
   },
   'door/entries': {
     path: '/tonight/:seated/door',
-    answers: { 'entries.of': { ...entries, exceptions } },
+    answers: { 'entries.of': { ...entries, tally: { ...entries.tally, returned: 1 }, exceptions } },
     shows: ({ doorText }) => doorText.rules.reentry,
   },
   'door/no-shows': {

@@ -8,8 +8,13 @@ export const text = laterText.doorText
 
 export const dotted = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(' · ')
 
-export const tallyWords = ({ sold, came, inside }: DoorTally, heads: number): string =>
-  dotted(text.tally(came, sold), inside < came && text.outside(came - inside), text.heads(heads))
+export const tallyWords = ({ sold, came, inside, returned = 0 }: DoorTally, heads: number): string =>
+  dotted(
+    text.tally(came, sold),
+    returned > 0 && text.returned(returned),
+    inside < came && text.outside(came - inside),
+    text.heads(heads),
+  )
 
 export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
   dotted(named(areaName), placeLabel !== areaName && named(placeLabel))

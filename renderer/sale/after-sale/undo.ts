@@ -12,7 +12,7 @@ export interface UndoingOptions {
   till: TillStore
   orders: Pick<TerminalClient['orders'], 'void' | 'releaseReservation'>
   outcomes: Outcomes
-  /** Asks for a supervisor's approval when the time limit for an undo has passed. */
+  /** Asks for a supervisor's approval when the time limit for an undo has passed or a ticket has been admitted. */
   askApproval: (asked: ApprovalRequest) => void
   /** Reports why the undo was refused. */
   onRefused(failure: unknown): void
@@ -30,7 +30,8 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
     }
     if (isRefusal(end.refused, 'APPROVAL_NEEDED')) {
       till.setState({ undo: { ...undo, is: 'asking' } })
-      askApproval({ step: 'void', about: undo.orderId, go: approval => void confirm(approval) })
+      const step = till.getState().lastSale?.as === 'reserved' ? 'reservation-let-go' : 'void'
+      askApproval({ step, about: undo.orderId, go: approval => void confirm(approval) })
       return
     }
     if (lacksShift(end)) {
@@ -44,7 +45,7 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
     if (end.refused !== undefined) onRefused(end.refused)
   }
 
-  /** Sends the confirmed undo. @param approval a supervisor's approval, needed after the time limit */
+  /** Sends the confirmed undo. @param approval a supervisor's approval, if one is needed */
   async function confirm(approval?: string) {
     const { undo, lastSale } = till.getState()
     if (undo?.is !== 'asking') return
@@ -52,7 +53,7 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
     till.setState({ undo: { ...undo, is: 'sending' } })
     const send = () =>
       lastSale?.as === 'reserved'
-        ? orders.releaseReservation({ orderId, operationId })
+        ? orders.releaseReservation({ orderId, operationId, approval })
         : orders.void({ orderId, operationId, approval })
     ended(undo, await outcomes.ofStep(undo, send), approval)
   }

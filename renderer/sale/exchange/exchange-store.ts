@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { create } from 'zustand'
 import { id } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
+import type { OrderView } from '#shared/orders/find-orders'
 import { type Order, paymentMethod, place, type TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { allows } from '#shared/orders/steps'
@@ -51,6 +52,7 @@ const kept = z.object({
 export interface ExchangeInProgress extends z.infer<typeof kept> {
   /** Undefined after a reload until the order has loaded. Refunds go to this order's payments. */
   order: Order | undefined
+  used?: OrderView['used']
 }
 
 /** A completed exchange, with the change or refund to hand out. */
@@ -107,7 +109,10 @@ export function createExchangeStore(memory: TillMemory) {
   store.subscribe(now =>
     memory.setItem(
       storageName,
-      JSON.stringify({ ...now, exchange: now.exchange && { ...now.exchange, order: undefined } }),
+      JSON.stringify({
+        ...now,
+        exchange: now.exchange && { ...now.exchange, order: undefined, used: undefined },
+      }),
     ),
   )
   return store
@@ -143,14 +148,18 @@ export function givenLines({ order, places }: Pick<ExchangeInProgress, 'order' |
 }
 
 /** Updates the exchange's order. Tickets that were removed from the order elsewhere are removed from the exchange too. */
-export function withOrder(state: ExchangeState, order: Order): Partial<ExchangeState> {
+export function withOrder(
+  state: ExchangeState,
+  order: Order,
+  used?: OrderView['used'],
+): Partial<ExchangeState> {
   const { exchange } = state
   if (exchange?.orderId !== order.orderId) return {}
   // While the exchange is being sent or checked, the tickets may have been removed by the exchange itself.
-  if (!mayLeave(exchange)) return { exchange: { ...exchange, order } }
+  if (!mayLeave(exchange)) return { exchange: { ...exchange, order, used } }
   const left = givenLines({ ...exchange, order })
   const isAsBefore = allows(order, exchange.isReserved ? 'reservation-changed' : 'exchange')
   if (!isAsBefore || (left.length === 0 && exchange.places.length > 0)) return stop(exchange, 'overtaken')
   const places = exchange.places.filter(place => left.some(line => isSamePlace(line, place)))
-  return { exchange: { ...exchange, order, places } }
+  return { exchange: { ...exchange, order, used, places } }
 }

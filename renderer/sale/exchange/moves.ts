@@ -1,5 +1,5 @@
 import type { TerminalClient } from '#shared/contract/index'
-import { isSamePlace } from '#shared/orders/order-rules'
+import { admittedAmong, isSamePlace } from '#shared/orders/order-rules'
 import type { ApprovalFacts } from '#shared/orders/steps'
 import { givenBetween } from '#shared/users/approvals'
 import type { DisplayedBasket } from '../../stores/baskets'
@@ -78,11 +78,14 @@ export function exchangeMoves({
 
   /** Whether the exchange, with the tickets now held, gives away something that needs approval. */
   function givesAway(): boolean {
-    const { order, places = [] } = current() ?? {}
+    const { order, places = [], used } = current() ?? {}
     if (!order) return false
     const kept = order.lines.filter(line => !places.some(place => isSamePlace(place, line)))
     const lines = [...kept, ...(basket()?.lines ?? [])]
-    return needsApproval(givenBetween(order, { ...order, lines }))
+    return needsApproval({
+      ...givenBetween(order, { ...order, lines }),
+      admitted: admittedAmong(places, used),
+    })
   }
 
   return { current, stand, takeTill, backToChoosing, held, givesAway }

@@ -1,6 +1,7 @@
 import { dayNumber } from '#shared/base/business-day'
+import { decodeIdPart } from '#shared/base/ids'
 import { arrivalIn, exceptionsIn, type Passage, passagesThatCount } from '#shared/door/entry'
-import { goneTickets, listedOrder } from '#shared/door/listed-order'
+import { goneTickets, type ListedTicket, listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
 import type { RowOf } from '../schema/column'
 import type * as tables from '../schema/tables'
@@ -9,7 +10,7 @@ export function passageRows(
   stored: readonly Passage[],
   key: string,
 ): RowOf<typeof tables.passages.columns>[] {
-  const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':')
+  const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':').map(decodeIdPart)
   const passages = passagesThatCount(stored)
   const exceptions = exceptionsIn(passages)
   return passages.map(passage => ({
@@ -30,10 +31,17 @@ export function passageRows(
 }
 
 export function goneTicketRows(order: Order): RowOf<typeof tables.goneTickets.columns>[] {
-  return goneTickets(listedOrder(order, undefined)).map(({ eventId, ticketId, gone }) => ({
+  const listed = listedOrder(order, undefined)
+  const idOf = ({ eventId, ticketId }: ListedTicket) => `${eventId} ${ticketId}`
+  const approved = new Map(
+    listed.tickets.flatMap(one => (one.approval ? [[idOf(one), one.approval.lastAt]] : [])),
+  )
+  const reseated = listed.tickets.filter(one => !one.gone && approved.has(idOf(one)))
+  return [...goneTickets(listed), ...reseated].map(ticket => ({
     order_id: order.orderId,
-    event_id: eventId,
-    ticket: ticketId,
-    is_refunded: gone === 'refunded',
+    event_id: ticket.eventId,
+    ticket: ticket.ticketId,
+    is_refunded: ticket.gone === 'refunded',
+    reseated_after: ticket.gone ? undefined : Date.parse(approved.get(idOf(ticket)) ?? ''),
   }))
 }

@@ -8,9 +8,10 @@ const arrives = `passages.is_arrival AND ${isCurrent}`
  */
 const judged = `judged AS (
         SELECT passages.* REPLACE (coalesce(objection,
-            CASE WHEN ${arrives} AND is_refunded AND status <> 'cancelled' THEN 'refunded-since' END) AS objection,
+            CASE WHEN NOT (${arrives}) OR status = 'cancelled' THEN NULL WHEN is_refunded THEN 'refunded-since'
+              WHEN NOT is_refunded AND coalesce(happened_at <= reseated_after, true) THEN 'exchanged-since' END) AS objection,
             (${arrives}) AS is_arrival),
-          is_refunded IS NOT NULL AS is_gone
+          is_refunded IS NOT NULL AND reseated_after IS NULL AS is_gone
         FROM passages JOIN chosen_events USING (event_id) LEFT JOIN gone_tickets USING (event_id, order_id, ticket)
         WHERE ${isCurrent} OR passages.objection IS NOT NULL)`
 
@@ -53,7 +54,7 @@ export const doorQueries = {
   'door-exceptions': `
     , ${judged}
     SELECT coalesce(orders.order_id, strays.order_id), coalesce(orders.number, stray_number), chosen_events.name, judged.happened_at,
-      CASE WHEN objection = 'already-in' THEN 'in-twice' WHEN objection = 'refunded-since' THEN objection
+      CASE WHEN objection = 'already-in' THEN 'in-twice' WHEN objection LIKE '%-since' THEN objection
         WHEN objection IN ('refunded', 'replaced', 'unpaid') THEN 'ticket-' || objection
         WHEN objection = 'other-door' THEN 'at-another-door'
         WHEN objection = 'other-performance' THEN 'another-performance' ELSE 'no-valid-ticket' END,

@@ -225,6 +225,7 @@ export const goneTickets = table('gone_tickets', 'order_id', {
   event_id: text,
   ticket: text,
   is_refunded: flag,
+  reseated_after: optional(instant),
 })
 
 export const people = table('people', 'username', {
@@ -301,4 +302,4 @@ export const sales = {
 }
 
 /** The version of the tables and of the logic that computes their rows. A file with a different version is rebuilt. */
-export const schemaVersion = 27
+export const schemaVersion = 28

@@ -58,7 +58,7 @@ export interface OrderChanges
    * Refunds a double sale, or tickets for a postponed event. Postponing the event counts as the approval, and a double
    * sale needs no approval.
    */
-  giveUp(by: Seller, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
+  giveUp(by: Approved, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
   toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
   paidByBank(by: Approved, step: StepId & BankPayment): Promise<Order>
@@ -129,7 +129,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     giveUp: (by, step) =>
       change(
         'refund',
-        { ...by, approvedBy: step.event.postponement?.by ?? by.username },
+        { ...by, coveredBy: step.event.postponement?.by ?? by.username },
         step,
         giveUpPlan(connection, by, step),
       ),

@@ -5,9 +5,10 @@ import { originOf } from '#shared/orders/elsewhere'
 import { withStepBooked } from '#shared/orders/entries/index'
 import { numberText } from '#shared/orders/numbers'
 import type { Order, Payment, StepId } from '#shared/orders/order'
+import { takesApproval } from '#shared/orders/steps'
 import { withCashRounded } from '#shared/selling/cash'
 import { givenBetween } from '#shared/users/approvals'
-import type { KeyValue, Txn } from '../../../cluster/etcd/model'
+import type { Compare, KeyValue, Txn } from '../../../cluster/etcd/model'
 import { get, packed, put, unchanged } from '../../../cluster/etcd/txn'
 import { aloneKey, keyspace, type Sequences } from '../../../data/keyspace'
 import { venueCharges, withEventsNow } from '../../../data/replica'
@@ -15,7 +16,7 @@ import { instantOf } from '../../../platform/clock'
 import type { AuditLogEntry, SequencesSnapshot } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
 import { dayAt, venueToday } from '../../../terminal/venue-day'
-import { readyForStep, writeOrder } from '../../orders'
+import { admittedBetween, readyForStep, writeOrder } from '../../orders'
 import { summaryOfStep } from '../journal/sale-summaries'
 import { begunIn, joinShift, type PostingOptions, pausedShiftFor, posted, shiftFor } from '../posting'
 import { type Approved, approvalOf } from '../seller'
@@ -74,7 +75,10 @@ export async function planned(
   })
   requireThirdPartyHas(before.order, step.order)
   const { isLate = false, isOtherWay = false } = step
-  const given = { ...givenBetween(before.order, step.order), isLate, isOtherWay }
+  const { arrivals = [], compare = [] } = takesApproval(name, { admitted: 1 })
+    ? await admittedBetween(options, before.order, step.order)
+    : {}
+  const given = { ...givenBetween(before.order, step.order), admitted: arrivals.length, isLate, isOtherWay }
   const approval = approvalOf(by, step.action, given)
   const alone = approval.approvedBy && by.aloneBecause
   const entry = entryOf(by, step, { operationId, ...(alone ? { alone } : approval) })
@@ -82,7 +86,11 @@ export async function planned(
   const rounded = withCashRounded(withSeller(step, by), venueCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
   const { shift, other } = await shiftOfStep(options, sequences, step, change)
-  const steps = [...(before.order.steps ?? []), { ...mark(step.action), ...(shift && { shift }) }]
+  const lastAt = arrivals.sort((one, other) => Date.parse(one) - Date.parse(other)).at(-1)
+  const tookAdmitted = lastAt &&
+    approval.approvedBy && { approvedBy: approval.approvedBy, ...(alone && { isAlone: true }), lastAt }
+  const marked = { ...mark(step.action), ...(shift && { shift }), ...(tookAdmitted && { tookAdmitted }) }
+  const steps = [...(before.order.steps ?? []), marked]
   const { order, posting, ...booked } = posted(options, sequences, {
     ...change,
     after: withStepBooked({ ...change.after, steps }),
@@ -115,7 +123,7 @@ export async function planned(
   const saleSummary = step.isUnattended
     ? undefined
     : summaryOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
-  const made = txnOf(options, before, latest, sequences, { ...entry, posting }, { order, others })
+  const made = txnOf(options, before, latest, sequences, { ...entry, posting }, { order, others, compare })
   return { order, deal: saleSummary, others, ...made }
 }
 
@@ -160,9 +168,9 @@ function txnOf(
   latest: SequencesSnapshot,
   numbered: Sequences,
   entry: AuditLogEntry,
-  step: Pick<StepPlan, 'order' | 'others'>,
+  step: Pick<StepPlan, 'order' | 'others'> & { compare: Compare[] },
 ) {
-  const { order, others = [] } = step
+  const { order, others = [], compare } = step
   const { key, modRevision } = before.kv
   const { ops, sequences } = auditLog.record(numbered, entry)
   const txn: Txn = packed({
@@ -170,6 +178,7 @@ function txnOf(
       unchanged(key, modRevision),
       unchanged(auditLog.key, latest.modRevision),
       ...others.map(other => unchanged(other.key, other.modRevision)),
+      ...compare,
     ],
     success: merged([...writeOrder(before.order, order), ...others.flatMap(other => other.ops), ...ops]),
     failure: [get(key), get(auditLog.key), ...others.map(other => get(other.key))],

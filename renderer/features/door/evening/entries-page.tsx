@@ -35,11 +35,11 @@ export function EntriesSummary({ event }: { event: EventSummary }) {
   const entries = useEntries(event)
   const { tally, exceptions = [] } = entries ?? {}
   if (!tally) return <EveningFigure>{entries && words.notYet}</EveningFigure>
-  const { sold, came } = tally
+  const came = tally.came + (tally.returned ?? 0)
   return (
     <EveningFigure value={came} isDue={exceptions.length > 0}>
       {dotted(
-        words.came(sold - came),
+        words.came(tally.sold - tally.came),
         entries && entries.heads !== came && text.heads(entries.heads),
         exceptions.length > 0 && words.toLookAt(exceptions.length),
       )}
@@ -52,6 +52,7 @@ const reasons: Partial<Record<string, string>> = {
   'already-in': words.twice,
   refunded: words.givenUp,
   'refunded-since': words.refundedSince,
+  'exchanged-since': words.exchangedSince,
   unreadable: words.unknown,
 }
 
@@ -64,13 +65,14 @@ const columnsIn = (timeZone: string, namesDay: boolean): DataTableColumn<DoorExc
   {
     id: 'what',
     title: words.what,
-    cell: ({ why, before, isOverruled, by }) => (
+    cell: ({ why, before, isOverruled, by, approval }) => (
       <>
         <p className="text-label">{reasons[why] ?? words.unknown}</p>
         <p className="text-ink-soft text-meta">
           {dotted(
             before && words.before(passedWords(before, timeZone)),
             isOverruled && dotted(words.overruled, by),
+            approval && words[approval.isAlone ? 'alone' : 'approved'](approval.approvedBy),
           )}
         </p>
       </>

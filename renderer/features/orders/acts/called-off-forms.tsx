@@ -2,8 +2,9 @@ import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { calledOffMinor, unplaced } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
-import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { admittedAmong, isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { placesBySection } from '../../../sale/rules/row-seats'
+import { useSupervisor } from '../../../stores/approvals'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayKey, shortDay, timeOfDay } from '../../../ui/dates'
@@ -23,23 +24,31 @@ import { runAndLeave, steps } from './steps'
 const text = laterText.cancellingText.window
 
 /** The form for returning some or all of the tickets for a postponed performance. */
-export function GiveUpForm({ view: { order, postponed = [] }, chosen, busy, onLeave }: ActFormProps) {
+export function GiveUpForm({ view: { order, postponed = [], used }, chosen, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const performance = postponed.find(event => event.eventId === chosen[0]?.eventId) ?? postponed[0]
-  if (!performance) return null
   const lines = [...order.lines, ...unplaced(order)]
-    .filter((_, n) => performance.lines.includes(n))
+    .filter((_, n) => performance?.lines.includes(n))
     .filter(line => chosen.length === 0 || chosen.some(candidate => isSamePlace(candidate, line)))
+  const admitted = admittedAmong(lines, used)
+  const supervisor = useSupervisor('refund', { admitted })
+  if (!performance) return null
   const did = ordersText.did.returned(ordersText.tickets(lines.length))
   const confirm = () =>
-    runAndLeave(onLeave, { orderId, act: 'give-up', did }, ids =>
-      terminal.cancelling.giveUp({ ...ids, eventId: performance.eventId, places: placesOf(lines) }),
+    runAndLeave(onLeave, { orderId, act: 'give-up', did }, async ids =>
+      terminal.cancelling.giveUp({
+        ...ids,
+        approval: admitted > 0 ? await supervisor.approve(orderId) : undefined,
+        eventId: performance.eventId,
+        places: placesOf(lines),
+      }),
     )
   return (
     <Form
       title={order.lines.length > 0 ? ordersText.acts['give-up'] : ordersText.placeOrMoney}
       confirm={text.takeBack(lines.length)}
       disabled={lines.length === 0}
+      {...(admitted > 0 && { supervisor })}
       {...{ busy, onLeave }}
       onConfirm={confirm}
     >

@@ -11,6 +11,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import type { useSupervisor } from '../../../stores/approvals'
+import { AdmittedWarning } from '../../../ui/admitted-warning'
 import { ApprovalFields } from '../../../ui/approval-fields'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
@@ -125,6 +126,7 @@ export function Form(props: {
       className="grid gap-3"
     >
       <h2 className="text-panel">{title}</h2>
+      <AdmittedWarning count={supervisor?.admitted} />
       {children}
       {supervisor?.isNeeded && (
         <div className="grid gap-1.5">

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import { depositedMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
-import { beganUnpaid, capturedMinor, keptLines } from '#shared/orders/order-rules'
+import { admittedAmong, beganUnpaid, capturedMinor, keptLines } from '#shared/orders/order-rules'
 import { onSameCard } from '#shared/seasons/card'
 import { useSupervisor } from '../../../stores/approvals'
 import { usePaper } from '../../../stores/paper'
@@ -34,7 +34,10 @@ export function VoidForm(props: ActFormProps) {
   const { orderId, number, currency } = order
   // This computer's clock may be wrong, so the terminal decides whether the void is late.
   const [wasLate, setWasLate] = useState(false)
-  const supervisor = useSupervisor('void', { isLate: isLate(order, limits, useNow(minuteMs)) || wasLate })
+  const supervisor = useSupervisor('void', {
+    isLate: isLate(order, limits, useNow(minuteMs)) || wasLate,
+    admitted: admittedAmong(order.lines, view.used),
+  })
   const parts = firstPayments
     .filter(({ status }) => status === 'captured')
     .map(({ method, amountMinor }, n) => ({ id: `${n}`, method, amountMinor }))
@@ -90,7 +93,10 @@ export function ReleaseForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order } = view
   const { orderId } = order
-  const supervisor = useSupervisor('reservation-let-go', { backMinor: depositedMinor(order) })
+  const supervisor = useSupervisor('reservation-let-go', {
+    backMinor: depositedMinor(order),
+    admitted: admittedAmong(order.lines, view.used),
+  })
   const confirm = () =>
     runAndLeave(onLeave, { orderId, act: 'release', did: ordersText.did.release }, async ids =>
       terminal.orders.releaseReservation({ ...ids, approval: await supervisor.approve(orderId) }),
@@ -120,7 +126,7 @@ export function CancelInvoiceForm(props: ActFormProps) {
   const { view, busy, onLeave } = props
   const { order } = view
   const { orderId } = order
-  const supervisor = useSupervisor('invoice-cancelled')
+  const supervisor = useSupervisor('invoice-cancelled', { admitted: admittedAmong(order.lines, view.used) })
   const [reason, setReason] = useState('')
   const confirm = () =>
     runAndLeave(

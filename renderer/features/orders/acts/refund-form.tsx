@@ -2,7 +2,13 @@ import { useState } from 'react'
 import { typedMinor } from '#shared/base/money'
 import { leftForTicketsMinor } from '#shared/codes/goods'
 import type { GoodsLine } from '#shared/orders/order'
-import { feesBorneMinor, goodsMinor, keptLines, refundableMinor } from '#shared/orders/order-rules'
+import {
+  admittedAmong,
+  feesBorneMinor,
+  goodsMinor,
+  keptLines,
+  refundableMinor,
+} from '#shared/orders/order-rules'
 import { mustChooseRefund, thirdPartyOf } from '#shared/orders/payment-methods'
 import { waysBack, waysOwed } from '#shared/orders/way-back'
 import { restOfSeasonTickets } from '#shared/seasons/card'
@@ -24,7 +30,7 @@ import { useWayBack } from './use-way-back'
 export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActFormProps) {
   const { order, firstPayments: payments = order.payments } = view
   const { orderId, currency } = order
-  const supervisor = useSupervisor('refund')
+  const supervisor = useSupervisor('refund', { admitted: admittedAmong(chosen, view.used) })
   const mostMinor = Math.min(refundableMinor(order, chosen), leftForTicketsMinor(order))
   const brokenMinor = brokenTermsMinor(view, chosen)
   const offeredMinor = Math.max(0, mostMinor - brokenMinor)

@@ -5,7 +5,7 @@ import { atPrice, withPartyShares } from '#shared/events/price-terms'
 import { isSameName } from '#shared/events/venue-lists'
 import { depositedMinor } from '#shared/orders/deposits'
 import { type TicketLine, ticketsMinor } from '#shared/orders/order'
-import { keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
+import { admittedAmong, keptLines, withLinesInstead, withoutLines } from '#shared/orders/order-rules'
 import { restOfSeasonTickets, seasonTicketOf, seasonTicketsIn, usualSeatOf } from '#shared/seasons/card'
 import { atPackagePrice, pricesFor, priceZoneOf } from '#shared/seasons/retyped'
 import { useSupervisor } from '../../../stores/approvals'
@@ -45,7 +45,8 @@ function ChangeForm(
   const backMinor = Math.max(0, depositedMinor(view.order) - totalMinor)
   // Only the terminal can determine which free tickets count as comps.
   const [comps, setComps] = useState(0)
-  const supervisor = useSupervisor('reservation-changed', { backMinor, comps })
+  const admitted = admittedAmong(change?.without ?? [], view.used)
+  const supervisor = useSupervisor('reservation-changed', { backMinor, comps, admitted })
   const send = () =>
     runAndLeave(
       onLeave,

@@ -4,9 +4,12 @@ import type { Undo } from '../../../sale/after-sale/undone'
 import { undoing, useAsking } from '../../../sale/page-till'
 import { Button } from '../../../ui/button'
 import { useHelpTopic } from '../../../ui/help-topic'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { counterText, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { moneyBackText } from './money-back'
+
+const UndoWarning = loadedLater('UndoWarning', () => import('./undo-warning'), Nothing)
 
 /** The strip for undoing the last sale. It asks for confirmation and then shows the money to return. */
 export function UndoStrip({ undo }: { undo: Undo }) {
@@ -30,6 +33,7 @@ function Ask({ undo }: { undo: Undo }) {
   const root = useOwnKeys({ Enter: () => void undoing.confirm(), Escape: undoing.dismiss }, true)
   return (
     <Strip root={root} title={tenderText.undoAsk(undo.number)} detail={undo.about}>
+      <UndoWarning orderId={undo.orderId} />
       <MoneyBackList undo={undo} />
       <div className="flex gap-1.5">
         <Button size="touch" className="px-2.5" keys={counterText.keys.escape} onClick={undoing.dismiss}>

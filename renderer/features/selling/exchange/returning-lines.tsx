@@ -1,8 +1,11 @@
 import { CornerUpLeft } from 'lucide-react'
 import type { TicketLine } from '#shared/orders/order'
+import { admittedAmong } from '#shared/orders/order-rules'
+import { useExchange } from '../../../sale/page-till'
 import type { Bill } from '../../../sale/rules/bill'
 import { useSeatPlan } from '../../../stores/inventory'
 import { useTimeZone } from '../../../stores/terminal'
+import { AdmittedWarning } from '../../../ui/admitted-warning'
 import { dayAndTime } from '../../../ui/dates'
 import { exchangeText, formatMoney, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
@@ -15,6 +18,7 @@ export function ReturningLines({ bill }: { bill: Bill }) {
   const [first] = given
   const timeZone = useTimeZone()
   const now = useNow(minuteMs)
+  const used = useExchange(({ exchange }) => exchange?.used)
   if (!first) return null
   const isOneEvent = given.every(({ eventId }) => eventId === first.eventId)
   return (
@@ -26,6 +30,7 @@ export function ReturningLines({ bill }: { bill: Bill }) {
         </span>
         {isOneEvent && <span className="shrink-0">{dayAndTime(first.eventStart, now, timeZone)}</span>}
       </h3>
+      <AdmittedWarning count={admittedAmong(given, used)} className="px-4 py-2" />
       <ul>
         {given.map(line => (
           <Returning

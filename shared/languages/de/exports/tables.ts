@@ -151,6 +151,7 @@ export const tables: Catalogue['exportText']['tables'] = {
     'ticket-replaced': 'Ticket ersetzt',
     'ticket-unpaid': 'Ticket unbezahlt',
     'refunded-since': 'Danach erstattet',
+    'exchanged-since': 'Danach umgetauscht',
     'another-performance': 'Andere Vorstellung',
     'at-another-door': 'An anderer Tür',
     'no-valid-ticket': 'Kein gültiges Ticket',

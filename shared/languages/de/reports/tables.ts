@@ -295,6 +295,7 @@ export const tablesText: Catalogue['tablesText'] = {
       event_id: 'Die Kennung der Veranstaltung.',
       ticket: 'Der erste Platz des Tickets in seinem Auftrag.',
       is_refunded: 'Ob es zurückgegeben und nicht umgetauscht wurde.',
+      reseated_after: 'Nur bei einem Platzwechsel: der letzte Einlass der Gruppe vor dem Wechsel.',
     },
   },
   people: {

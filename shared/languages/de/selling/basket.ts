@@ -69,7 +69,7 @@ export const basketText: Catalogue['basketText'] = {
   yes: {
     title: 'Eine Aufsicht muss zustimmen',
     comps: 'Tickets werden kostenlos abgegeben.',
-    money: 'Der Kunde erhält Geld zurück, oder Tickets werden verschenkt.',
+    money: 'Es geht um eine Erstattung, Freikarten oder benutzte Tickets.',
     approve: 'Zustimmen',
   },
   putAside: 'Parken',

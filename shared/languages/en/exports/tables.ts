@@ -152,6 +152,7 @@ export const tables = {
     'ticket-replaced': 'Ticket replaced',
     'ticket-unpaid': 'Ticket unpaid',
     'refunded-since': 'Refunded afterwards',
+    'exchanged-since': 'Exchanged afterwards',
     'another-performance': 'Another performance',
     'at-another-door': 'At another door',
     'no-valid-ticket': 'No valid ticket',

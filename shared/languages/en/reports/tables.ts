@@ -289,6 +289,8 @@ export const tablesText = {
       event_id: 'The event’s ID.',
       ticket: 'The ticket’s original position in its order.',
       is_refunded: 'Whether the ticket was refunded rather than exchanged.',
+      reseated_after:
+        'Set if the ticket only changed seats: the last admission in its party before the change.',
     },
   },
   people: {

@@ -75,7 +75,7 @@ export const basketText = {
   yes: {
     title: 'Supervisor approval needed',
     comps: 'This sale includes complimentary tickets.',
-    money: 'This involves a refund or complimentary tickets.',
+    money: 'This involves a refund, complimentary tickets or used tickets.',
     approve: 'Approve',
   },
 

@@ -104,9 +104,6 @@ it('row 21: a client generated from the OpenAPI document calls every operation f
     true,
     true,
   ])
-  const enter = (more = {}) => as('door')('createEntry', {}, { code: tickets[0].code, ...more })
-  expect(await enter()).toMatchObject({ result: 'other-performance', performance: { eventId } })
-  expect(await enter({ eventId })).toMatchObject({ result: 'admitted', seat: { areaName: 'Floor' } })
   expect(await shop('getTicketsPdf', { orderId })).toMatch(/^%PDF/)
   await shop('signOut', {}, { session })
   expect((await programAt(api, keys.sell)(`GET /orders/mine?session=${session}`)).body.code).toBe(
@@ -129,6 +126,14 @@ it('row 21: a client generated from the OpenAPI document calls every operation f
   expect(paid.map(({ status }) => status)).toEqual(['sold', 'sold', 'sold'])
   expect(await shop('ordersCancel', {}, await reserve('createOrder'))).toMatchObject({ status: 'released' })
   expect(await shop('cancelOrder', { orderId })).toMatchObject({ status: 'void', returnedMinor: 30_00 })
+  const scanned = { orderId: paid[0].orderId }
+  const [{ code }] = (await shop('listTickets', scanned)).tickets
+  const enter = (more = {}) => as('door')('createEntry', {}, { code, ...more })
+  expect(await enter()).toMatchObject({ result: 'other-performance', performance: { eventId } })
+  expect(await enter({ eventId })).toMatchObject({ result: 'admitted', seat: { areaName: 'Floor' } })
+  const headers = { authorization: `Bearer ${keys.sell.secret}`, 'idempotency-key': newId() }
+  const refused = await client.cancelOrder?.(scanned, undefined, { headers, validateStatus: null })
+  expect(refused?.data.code).toBe('APPROVAL_NEEDED')
 
   for (const [make, read] of [
     ['createCustomer', 'getCustomer'],

@@ -7,6 +7,7 @@ import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { formatVersions, keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import { reaches } from '../../terminal/format-version'
+import { raiseFor } from '../../terminal/raise-format-version'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, requireEditable, writeOrder } from '../orders'
 import { bookedAgain } from './lost/booked-again'
@@ -66,6 +67,8 @@ export function createLostSales(options: LostSalesOptions): LostSales {
         if (lost.settled?.broughtBack) return
         if (!loss || tries === planTries) throw new Refusal('EDITED_MEANWHILE', { what: lost.number })
         const plan = await planned(options, loss)
+        // The backup may predate the upgrade after which this order was sold.
+        if (plan.after.entries) await raiseFor(options, { username: by }, formatVersions.entries)
         const skipped = await Promise.all(plan.behind.map(till => skipNumbers(options, by, till)))
         if (skipped.includes(false)) continue
         if (await auditLog.inTurn(() => carryOut(options, { by, operationId: step.operationId }, loss, plan)))

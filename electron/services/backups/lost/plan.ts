@@ -9,7 +9,7 @@ import { formatVersions } from '../../../data/keyspace'
 import { placeAt, type ReplicaState } from '../../../data/replica'
 import { reaches } from '../../../terminal/format-version'
 import type { Uses } from '../../../terminal/uses'
-import { orderKey, storesEntries } from '../../orders'
+import { orderKey } from '../../orders'
 import { keptFor } from '../../selling'
 import { codesAgain } from './codes'
 import { type Behind, requireOwnNumbers, sequencesBehind } from './numbers'
@@ -53,7 +53,7 @@ export async function planned(
   if (!isThere && openCard(after)) throw obstacle('card')
   // An older till's audit would count the order's sale twice.
   if (before && !reaches(replica.state, formatVersions.changes)) throw obstacle('level')
-  if (after.entries && !storesEntries(replica.state)) throw obstacle('level')
+  if (after.entries && !reaches(replica.state, formatVersions.entries)) throw obstacle('level')
   if (isThere)
     return { before, after: before, records, behind: [], compare, success: kept.map(key => remove(key)) }
   const mayMove = reaches(replica.state, formatVersions.changes)

@@ -90,12 +90,12 @@ function debtsIn(entries: readonly OrderEntry[]): (entry: OrderEntry) => Debt[] 
 const isPayout = ({ from, to }: OrderEntry) => from === 'due' && to === 'refunded'
 
 /** The entry that paid a refund that was due. A charge that bought nothing is refunded under its payment's id. */
-export const payoutOf = (order: Order, refundId: string): OrderEntry | undefined =>
+export const payoutEntry = (order: Order, refundId: string): OrderEntry | undefined =>
   entriesOf(order).find(entry => entry.refund === refundId && isPayout(entry))
 
 /** The id of the step that paid this refund. */
 export const payingStep = (order: Order, { refundId, operationId, dueSince }: Refund): string =>
-  (dueSince && payoutOf(order, refundId)?.step) || operationId
+  (dueSince && payoutEntry(order, refundId)?.step) || operationId
 
 /** The tickets added by one of the order's exchanges, even if a later exchange replaced them. */
 export const takenIn = (order: Order, { operationId }: Exchange): TicketLine[] =>

@@ -6,6 +6,7 @@ import type { Order, Payment, PaymentMethod, Place, Refund } from './order'
 import { isSamePlace, keptLines } from './order-rules'
 import { dueWay, heldByThirdPartyMinor, isThirdParty, owedBy, owedFor, traitsOf } from './payment-methods'
 import { ticketIdOf } from './ticket-id'
+import { sum } from './worth'
 
 /** How the venue refunds a payment: by the same method if it can, and otherwise in cash. */
 export function wayBack(paid: Pick<Payment, 'method' | 'reference'>) {
@@ -33,17 +34,30 @@ function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isE
   if (isExchange) paymentIds.reverse()
   const limits = [within(freed, credit), within(credit), within(balances.refundable)]
   const funding = allocate(dueMinor, paymentIds, ...limits)
-  // Several payments share an id if they stand for the gift card that paid for a rebooked order. They are refunded in turn.
-  const refunded = addFunding({ ...balances.received }, balances.refundable, -1)
-  const shares = order.payments.flatMap(payment => {
-    const { paymentId } = payment
-    const goneMinor = Math.min(payment.amountMinor, refunded[paymentId] ?? 0)
-    const amountMinor = Math.min(funding[paymentId] ?? 0, payment.amountMinor - goneMinor)
-    addFunding(refunded, { [paymentId]: goneMinor }, -1)
-    addFunding(funding, { [paymentId]: amountMinor }, -1)
-    return amountMinor > 0 ? { payment, amountMinor } : []
-  })
+  const shares = byPayment(order, funding).filter(({ amountMinor }) => amountMinor > 0)
   return shares.length > 0 ? shares : [{ payment: { method: 'cash' as const }, amountMinor: 0 }]
+}
+
+/**
+ * Several payments share an id if they stand in for the gift card that paid for a rebooked order. Entries cannot tell
+ * them apart, so each is limited to what its method has left.
+ */
+function byPayment({ payments, refunds }: Order, funding: Funding) {
+  const left = { ...funding }
+  const lastWithId = ({ paymentId }: Payment) => payments.findLast(other => other.paymentId === paymentId)
+  return payments.map(payment => {
+    const { paymentId, method } = payment
+    const alike = payments.filter(other => other.method === method && other.status === 'captured')
+    const usedMinor =
+      sum(refunds.map(refund => (owedBy(refund) === method ? refund.amountMinor : 0))) +
+      sum(alike.map(other => (other.paymentId === paymentId ? 0 : (funding[other.paymentId] ?? 0))))
+    const methodMinor = Math.max(0, sum(alike.map(other => other.amountMinor)) - usedMinor)
+    const atMostMinor =
+      lastWithId(payment) === payment ? Infinity : Math.min(payment.amountMinor, methodMinor)
+    const amountMinor = Math.min(left[paymentId] ?? 0, atMostMinor)
+    addFunding(left, { [paymentId]: amountMinor }, -1)
+    return { payment, amountMinor }
+  })
 }
 
 /** How the venue refunds `dueMinor` to a customer at the counter. */
@@ -68,12 +82,17 @@ export function paymentsBehind(order: Order, { refundId }: Refund): Payment[] {
   return order.payments.filter(({ paymentId }) => paymentId in funding)
 }
 
-/** The refunds that are due to this payment's method, and draw on no other payment of that method. */
+/**
+ * The refunds that are due to this payment. An earlier release could make one refund for several payments of a method,
+ * and gave it to the first payment that was large enough.
+ */
 export const dueFor = (order: Order, payment: Payment): Refund[] =>
   order.refunds.filter(refund => {
     if (refund.status !== 'due' || owedBy(refund) !== payment.method) return false
     const behind = paymentsBehind(order, refund).filter(({ method }) => method === payment.method)
-    return behind.length === 1 && behind[0]?.paymentId === payment.paymentId
+    const owner =
+      behind.length === 1 ? behind[0] : behind.find(paid => paid.amountMinor >= refund.amountMinor)
+    return owner?.paymentId === payment.paymentId
   })
 
 /**

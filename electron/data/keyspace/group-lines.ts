@@ -124,3 +124,7 @@ export const storedEntries = z.union([
   z.array(orderEntry),
   z.string().transform(unpackEntries).pipe(z.array(orderEntry)),
 ])
+
+/** Whether a stored order needs its schema to unpack it, so that parsing its JSON is not enough. */
+export const hasPackedParts = (text: string): boolean =>
+  text.includes('"kinds":[') || text.includes('"slots":[') || text.includes('"entries":"')

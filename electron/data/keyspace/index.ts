@@ -16,6 +16,7 @@ export {
   settlementKey,
 } from './drawers'
 export { formatVersions, releaseFormatVersion } from './format-versions'
+export { hasPackedParts } from './group-lines'
 export {
   type Claim,
   type LentBlock,

@@ -13,7 +13,7 @@ import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'
 import { oldPapersOf, originOf } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
-import { isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
+import { isSamePlace, isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
 import { waysOwed } from '#shared/orders/way-back'
@@ -239,7 +239,8 @@ const isPostponedOnce = ({ lines }: EventParty, { cancellation, postponement }: 
   !cancellation && lines.every(line => line.eventStart === postponement?.from)
 
 /** The amount that a cancellation would refund now. */
-function wouldGetMinor({ order, lines }: EventParty): number {
+function wouldGetMinor({ order, lines: places }: EventParty): number {
+  const lines = keptLines(order).filter(line => places.some(place => isSamePlace(line, place)))
   if (lines.length === 0) return 0
   if (order.status === 'sold') return calledOffMinor(order, lines)
   const restMinor = lines.length === order.lines.length ? 0 : withoutLines(order, lines).totalMinor

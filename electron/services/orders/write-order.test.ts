@@ -3,19 +3,22 @@ import { join, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
 import { withEntries, withStepBooked } from '#shared/orders/entries/index'
 import { flowsOf } from '#shared/orders/flows'
 import type { Order, Payment, TicketLine } from '#shared/orders/order'
 import { owedMinor, withLinesInstead, withShares } from '#shared/orders/order-rules'
+import { dueFor, waysBack } from '#shared/orders/way-back'
 import { charged } from '#shared/selling/charges'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
+import { tellings } from '../../data/warehouse/facts/rows'
 import { weightOf } from '../moves/order-steps'
 import type { OpenBasket, OpenBaskets } from '../selling/baskets/open-basket'
 import { cancelledEventPlan } from '../selling/changes/cancelled-events'
 import { exchangePlan } from '../selling/changes/exchanges'
 import { paidBackPlan } from '../selling/changes/paid-back'
-import { refundPlan } from '../selling/changes/refunds'
+import { refundPlan, refundsOf } from '../selling/changes/refunds'
 import type { PlanStep } from '../selling/changes/step-plan'
 import { writeOrder } from './write-order'
 
@@ -115,7 +118,7 @@ const cancelled = (order: Order, eventId: string) =>
     cancellingStep({ operationId: newId() }, order.orderId),
   )
 
-const refundsOf = ({ refunds }: Order) => refunds.map(({ method, amountMinor }) => [method, amountMinor])
+const refundsIn = ({ refunds }: Order) => refunds.map(({ method, amountMinor }) => [method, amountMinor])
 
 describe.each([
   ['with stored entries', (order: Order) => withStepBooked({ ...order, entries: [] })],
@@ -125,13 +128,13 @@ describe.each([
     let order = stored(sold([seat('friday', 1, 30_00), seat('sunday', 1, 15_00)], [['agency']]))
     for (const { eventId, priceMinor } of order.lines)
       order = await exchanged(order, order.lines.slice(0, 1), [seat(eventId, 2, priceMinor)])
-    expect(refundsOf(await cancelled(order, 'friday'))).toEqual([['agency', 30_00]])
+    expect(refundsIn(await cancelled(order, 'friday'))).toEqual([['agency', 30_00]])
   })
 
   it('refunds an upgrade to the card that paid for it, and leaves the other ticket’s money alone', async () => {
     const order = stored(sold([seat('friday', 1, 30_00), seat('sunday', 1, 15_00)], [['cash']]))
     const upgraded = await exchanged(order, order.lines.slice(1), [seat('sunday', 2, 25_00)])
-    expect(refundsOf(await cancelled(upgraded, 'sunday'))).toEqual([
+    expect(refundsIn(await cancelled(upgraded, 'sunday'))).toEqual([
       ['cash', 15_00],
       ['card', 10_00],
     ])
@@ -143,7 +146,7 @@ describe.each([
     )
     const step = { places: order.lines.slice(1), amountMinor: 20_00, to: { method: 'cash' as const } }
     const refunded = await after(order, operationId => refundPlan(connection, by, { ...step, operationId }))
-    expect(refundsOf(await cancelled(refunded, 'friday'))).toEqual([
+    expect(refundsIn(await cancelled(refunded, 'friday'))).toEqual([
       ['cash', 20_00],
       ['card', 20_00],
     ])
@@ -159,6 +162,43 @@ it('reconstructs the original sale of an old order whose seat was swapped after 
   expect(flows.filter(({ quantity }) => quantity > 0).map(({ line }) => line.priceMinor)).toEqual([
     20_00, 10_00, 30_00, 40_00,
   ])
+})
+
+it('never refunds a method more than it paid for an order that was rebooked through a gift card', async () => {
+  const rebooked = sold([seat('friday', 1, 30_00), seat('sunday', 1, 30_00)], [['gift']])
+  const upgraded = await exchanged(rebooked, rebooked.lines.slice(1), [seat('sunday', 2, 50_00)])
+  const [carrier, upgrade] = upgraded.payments as [Payment, Payment]
+  const firstPaid = [
+    { ...carrier, method: 'card' as const, amountMinor: 10_00 },
+    { ...carrier, method: 'cash' as const, amountMinor: 50_00 },
+    upgrade,
+  ]
+  let order = withEntries(upgraded)
+  for (const line of upgraded.lines) {
+    const shares = waysBack({ ...order, payments: firstPaid }, line.priceMinor, { lines: [line] })
+    order = await after(order, () => (before, numbers) => ({
+      order: { ...before, refunds: [...before.refunds, ...refundsOf(shares, [line], { by, numbers })] },
+      action: 'refund',
+      detail: { amountMinor: line.priceMinor, currency: 'EUR', tickets: 1 },
+    }))
+  }
+  const totalBy = (method: string) => amountOf(order.refunds.filter(refund => refund.method === method))
+  expect([totalBy('card'), totalBy('cash')]).toEqual([30_00, 50_00])
+})
+
+it('gives a refund that an earlier release made for two card payments to the first that covers it', async () => {
+  const order = sold([seat('friday', 1, 30_00), seat('sunday', 1, 30_00)], [['card']])
+  const upgraded = await exchanged(order, order.lines.slice(1), [seat('sunday', 2, 40_00)])
+  const { refunds, ...rest } = await cancelled(upgraded, 'sunday')
+  const old = { ...rest, refunds: refunds.slice(0, 1).map(refund => ({ ...refund, amountMinor: 40_00 })) }
+  expect(old.payments.map(payment => dueFor(old, payment).length)).toEqual([1, 0])
+})
+
+it('tells the warehouse to unpack an order whose entries are packed although its lines are not', () => {
+  const seats = Array.from({ length: 100 }, (_, slot) => seat('friday', slot, 10_00))
+  const text = keyspace.order.encode(withEntries(sold(seats, [['cash']])))
+  expect(JSON.parse(text).entries).toBeTypeOf('string')
+  expect(tellings.get('order')?.readWhole?.(text)).toBeUndefined()
 })
 
 it('refuses to write an order whose entries were changed or are incomplete', () => {

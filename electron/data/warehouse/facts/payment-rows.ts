@@ -1,4 +1,4 @@
-import { payingStep, payoutOf } from '#shared/orders/flows'
+import { payingStep, payoutEntry } from '#shared/orders/flows'
 import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared/orders/order'
 import { countsAsRevenue } from '#shared/orders/order-states'
 import type { PaymentRow } from '../schema/tables'
@@ -31,7 +31,7 @@ export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] 
     if (payment.status === 'pending' || payment.status === 'declined' || isForOrder(order, payment)) return []
     const taken = takenRow(order, payment, momentOf)
     if (payment.status !== 'refunded') return [taken]
-    const step = stepOf(order, payoutOf(order, payment.paymentId)?.step)
+    const step = stepOf(order, payoutEntry(order, payment.paymentId)?.step)
     const back = { method: payment.method, at: step?.at ?? payment.at, shift: step?.shift }
     return [taken, rowOf(order, back, payment.paymentId, step, 'refund', -payment.amountMinor, momentOf)]
   })

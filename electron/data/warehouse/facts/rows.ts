@@ -13,6 +13,7 @@ import {
   type AuditedAction,
   type Claim,
   type ClosedMonth,
+  hasPackedParts,
   keyspace,
   type StoredBasket,
   type StoredOrder,
@@ -53,9 +54,7 @@ const all: readonly FactSource[] = [
     kind: keyspace.order,
     tables: Object.values(orderTables),
     readWhole(text) {
-      // A group's tickets are stored packed, and need the schema to unpack them.
-      const isShort = text.includes('"kinds":[') || text.includes('"slots":[')
-      const order = keyspace.order.isWhole(text) && !isShort ? JSON.parse(text) : undefined
+      const order = keyspace.order.isWhole(text) && !hasPackedParts(text) ? JSON.parse(text) : undefined
       return Object.hasOwn(orderStates, order?.status) ? order : undefined
     },
     rows(value, momentOf) {

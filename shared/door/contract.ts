@@ -8,6 +8,7 @@ import { doorResult, way } from './entry'
 const seat = z.object({
   areaName: z.string(),
   placeLabel: z.string(),
+  seatKind: z.string().optional(),
   door: z.string().optional(),
   priceName: z.string(),
   isGivenAway: z.boolean().optional(),

@@ -11,7 +11,7 @@ import { doorIdOf, placeId } from '../orders/ticket-id'
 export interface ListedTicket
   extends Pick<
     TicketLine,
-    'eventId' | 'areaName' | 'placeLabel' | 'door' | 'ticketType' | 'priceType' | 'priceName'
+    'eventId' | 'areaName' | 'placeLabel' | 'seatKind' | 'door' | 'ticketType' | 'priceType' | 'priceName'
   > {
   /** See `doorIdOf`. It survives a change of seats, so a reseated customer is not counted twice. */
   ticketId: string
@@ -140,7 +140,7 @@ const beforeMoves = (order: Order, line: TicketLine): TicketLine => ({
 function listedTicket(order: Order, line: TicketLine, gone: ListedTicket['gone']): ListedTicket {
   const ticketId = doorIdOf(line)
   const { eventId, areaName, placeLabel, door, ticketType, priceType, priceName, issue = 1 } = line
-  const { areaId, slot, season } = line
+  const { areaId, slot, seatKind, season } = line
   const earlier = movesOf(order, line).map(({ from }) => ({ ...from, eventId }))
   const isOwn = (place: Place) => {
     const paper = scannedPaper(order, { place, issue })
@@ -155,6 +155,7 @@ function listedTicket(order: Order, line: TicketLine, gone: ListedTicket['gone']
     eventId,
     areaName,
     placeLabel,
+    seatKind,
     door,
     ticketType,
     priceType,

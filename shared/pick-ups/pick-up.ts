@@ -14,7 +14,9 @@ export const pickUp = z.looseObject({
   guestOf: z.string().optional(),
   note: z.string().optional(),
   /** The places for the requested performance. */
-  places: z.array(z.looseObject({ areaName: z.string(), placeLabel: z.string() })),
+  places: z.array(
+    z.looseObject({ areaName: z.string(), placeLabel: z.string(), seatKind: z.string().optional() }),
+  ),
   /** How many other tickets the order has. */
   otherTickets: z.number(),
   /** The customer's other purchases. Gift cards have no name. */

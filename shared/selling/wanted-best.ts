@@ -4,7 +4,7 @@ import { id } from '../base/ids'
 /**
  * Requests the best `count` numbered seats together, in one area or in all areas of the ticket type. `priceTypes` gives a
  * price for each seat, whereas `priceType` applies to all of them. `accessible` is the number that must be wheelchair
- * spaces. The other seats go beside those spaces.
+ * spaces. The other seats go beside those spaces. The first prices go to the spaces, and the next to their companion seats.
  */
 export const wantedBest = z
   .strictObject({

@@ -116,7 +116,7 @@ function guests({
   parties,
   clashes: doubleSales,
   issuer,
-  words: { text, formatMoney },
+  words: { text, formatMoney, withAccess },
 }: Gathered): DocumentSection[] {
   const named = parties.filter(({ name, row }) => name || isToPay(row) || isToHandOut(row))
   const lines = named.flatMap(({ name, lines: own, order, row }): DocumentLine[] => [
@@ -129,7 +129,7 @@ function guests({
           : text.paid,
       look: 'head',
     },
-    { label: whereabouts(own, issuer), look: 'text' },
+    { label: withAccess(whereabouts(own, issuer), own), look: 'text' },
     {
       label: [row.number, row.phone, order.guestOf && text.guestOf(order.guestOf), row.note]
         .filter(Boolean)

@@ -145,7 +145,7 @@ function rowOf(
     currency,
     reservedUntil,
     state,
-    places: lines.map(({ areaName, placeLabel }) => ({ areaName, placeLabel })),
+    places: lines.map(({ areaName, placeLabel, seatKind }) => ({ areaName, placeLabel, seatKind })),
     otherTickets: keptLines(order).length - lines.length,
     goods: goodsRows(goodsToHandOut(order)).map(({ line, count }) => ({ name: line.name, count })),
     dueMinor: restMinor(order),

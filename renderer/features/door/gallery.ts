@@ -23,7 +23,7 @@ const party = [12, 13, 14].map(n => ({
   ...seat,
   ticketId: `${n}`,
   placeLabel: `Row F, seat ${n}`,
-  ...(n === 12 && { used }),
+  ...(n === 12 ? { used } : { seatKind: n === 13 ? 'companion' : 'wheelchair' }),
 }))
 const late = { ...guest, seat, at: '2026-11-20T19:11:00.000Z', till: 'Foyer' }
 const exceptions: DoorException[] = [

@@ -1,5 +1,6 @@
 import type { DoorSeat, DoorTally, Passed } from '#shared/door/contract'
 import { tillElsewhere } from '#shared/orders/elsewhere'
+import { withAccess } from '../../sale/rules/row-seats'
 import { shortDay, timeOfDay } from '../../ui/dates'
 import { named } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
@@ -16,8 +17,8 @@ export const tallyWords = ({ sold, came, inside, returned = 0 }: DoorTally, head
     text.heads(heads),
   )
 
-export const seatWords = ({ areaName, placeLabel }: DoorSeat): string =>
-  dotted(named(areaName), placeLabel !== areaName && named(placeLabel))
+export const seatWords = ({ areaName, placeLabel, seatKind }: DoorSeat): string =>
+  withAccess(dotted(named(areaName), placeLabel !== areaName && named(placeLabel)), [{ seatKind }])
 
 export const priceWords = ({ priceName, isGivenAway }: DoorSeat): string =>
   isGivenAway ? laterText.ordersText.complimentary : named(priceName)

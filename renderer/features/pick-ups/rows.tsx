@@ -1,5 +1,5 @@
 import { type Collection, isToPay } from '#shared/pick-ups/pick-up'
-import { placesBySection, placesInWords } from '../../sale/rules/row-seats'
+import { placesBySection, placesInWords, withAccess } from '../../sale/rules/row-seats'
 import { classes } from '../../ui/classes'
 import { Money } from '../../ui/money'
 import { reveal } from '../../ui/reveal'
@@ -81,14 +81,15 @@ function Tickets({ row }: { row: Collection }) {
   const { places, otherTickets } = row
   const areas = new Set(places.map(({ areaName }) => named(areaName)))
   const seats = places.flatMap(({ areaName, placeLabel }) => (placeLabel === areaName ? [] : placeLabel))
+  const where =
+    areas.size > 1
+      ? placesBySection(places, placesShown)
+      : placesInWords(seats.slice(0, placesShown), seats.length)
   return (
     <span>
       {`${places.length} × ${[...areas].join(', ')} `}
       <span className="block text-ink-soft text-meta">
-        {areas.size > 1
-          ? placesBySection(places, placesShown)
-          : placesInWords(seats.slice(0, placesShown), seats.length)}{' '}
-        {otherTickets > 0 && text.others(otherTickets)}
+        {withAccess(where, places)} {otherTickets > 0 && text.others(otherTickets)}
       </span>
       <span className="block text-meta empty:hidden">{goodsOf(row)}</span>
     </span>

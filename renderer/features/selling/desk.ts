@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { SeatingExplanation } from '#shared/selling/why-best'
 import { exchangeInForce } from '../../sale/exchange/exchange-store'
-import { notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
+import { currentBill, notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
 import type { CurrentSale } from '../../sale/payment/sale'
 import type { PlaceId } from '../../sale/rules/places'
 import { isTillInUse } from '../../sale/till-store'
@@ -71,9 +71,10 @@ export const clearDigits = (): void => useDesk.setState({ typed: '' })
 /** Clears the choices made for the previous event. */
 export function clearChoice({ keepsNotice = false } = {}): void {
   const { typed, asking, isWalking } = useDesk.getState()
-  // Tickets that are added to a reservation default to the reservation's zone.
+  // Tickets that are added to a reservation default to the reservation's zone, and a wheelchair party to that of its space.
   const { order, places } = exchangeInForce(useExchange.getState()) ?? {}
-  const ticketType = places?.length === 0 ? order?.lines[0]?.ticketType : undefined
+  const space = currentBill().exchange?.given.find(line => line.seatKind === 'wheelchair')
+  const ticketType = (places?.length === 0 ? order?.lines[0] : space)?.ticketType
   useDesk.setState({ ...clearDesk, ticketType, typed, asking, isWalking })
   if (!keepsNotice) notify(undefined)
 }

@@ -105,6 +105,15 @@ export const states: Record<string, GalleryState> = {
     keys: ['Alt+g'],
     shows: ({ exchangeText }) => exchangeText.ontoGiftCard,
   },
+  'counter/gives-up-wheelchair-space': {
+    ...givesBack,
+    change(recording) {
+      givesBack.change?.(recording)
+      for (const line of recording.answers['orders.view'].value.order.lines) line.seatKind = 'wheelchair'
+    },
+    keys: ['Enter'],
+    shows: ({ exchangeText }) => exchangeText.givesUpSpaces(1),
+  },
   'counter/exchanged': {
     ...afterExchange({
       done: {

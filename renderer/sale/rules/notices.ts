@@ -158,7 +158,8 @@ export function noticeOf({
       }))
       return { ...notice, next: '', others: others.slice(0, 3) }
     }
-    const lacking = elsewhere.find(({ is }) => is === 'all')?.accessible ?? 0
+    const lacking =
+      elsewhere.find(({ is }) => is === 'all')?.accessible ?? (failure.data.wheelchairPlaces ? 1 : 0)
     return {
       ...withElsewhere(notice, elsewhere),
       ...(lacking > 0 && { lacking }),
@@ -215,7 +216,14 @@ export function viewNotice(lines: readonly TicketLine[]): Notice | undefined {
 
 /** Warns that the seats just held are ordinary seats, although a wheelchair place was requested earlier. */
 export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhere[]): Notice {
-  return { tone: 'warn', ...tillText.ordinarySeats, others: elsewhereOffers(elsewhere), lacking }
+  const { what, next } = tillText.ordinarySeats
+  return {
+    tone: 'warn',
+    what,
+    next: elsewhere.length > 0 ? next : '',
+    others: elsewhereOffers(elsewhere),
+    lacking,
+  }
 }
 
 /** Warns that a party is split across several parts of the hall. `together` lists zones where it fits in one part. */

@@ -1,5 +1,9 @@
+import { type OfKind, withAccessIn } from '#shared/halls/access'
 import { byLabel, seatOf } from '#shared/halls/place-label'
-import { named, placeText } from '../../ui/text'
+import { counterText, named, placeText } from '../../ui/text'
+
+export const withAccess = (words: string, seats: readonly OfKind[]): string =>
+  withAccessIn(counterText.seatKind, words, seats)
 
 /** The places of one row. A place that is not a numbered seat becomes a row without seats. */
 export interface RowSeats {

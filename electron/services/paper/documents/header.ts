@@ -14,14 +14,12 @@ import { wordingOf } from './wording'
  */
 export function headerPaper(order: Order, name: string | undefined, venue: DocumentVenue): GiftCardDocument {
   const { header, guestOf, alsoGoods } = catalogues[venue.language].pickUpsText
-  const { named, methodWords, shortDate, timeOfDay } = wordingOf(venue)
+  const { named, methodWords, shortDate, timeOfDay, withAccess } = wordingOf(venue)
   const lines = keptLines(order)
   const events = [...new Map(lines.map(line => [line.eventId, line])).values()].map(
     ({ eventId, eventName, eventStart }) => {
-      const places = whereabouts(
-        lines.filter(line => line.eventId === eventId),
-        venue,
-      )
+      const own = lines.filter(line => line.eventId === eventId)
+      const places = withAccess(whereabouts(own, venue), own)
       return `${named(eventName)}, ${shortDate(eventStart)} ${timeOfDay(eventStart)}: ${places}`
     },
   )

@@ -1,10 +1,11 @@
 import { languageFor, namesIn } from '#shared/base/venue-languages'
+import { type OfKind, withAccessIn } from '#shared/halls/access'
 import { catalogues } from '#shared/languages/all'
 import type { DocumentVenue } from './venue'
 
 /** The text and formats for a document, in its language. Dates are in the venue's time zone. */
 export function wordingOf({ language, languages, timeZone }: DocumentVenue) {
-  const { paperText: text, format, methodWords, stateWords } = catalogues[language]
+  const { paperText: text, format, methodWords, stateWords, counterText } = catalogues[language]
   const ofVenue = catalogues[languageFor('books', languages)].paperText
   const dated = (options: Intl.DateTimeFormatOptions) => (instant: string) =>
     format.date(instant, timeZone, options)
@@ -14,6 +15,7 @@ export function wordingOf({ language, languages, timeZone }: DocumentVenue) {
     stateWords,
     formatMoney: format.formatMoney,
     named: namesIn(language, languages.names),
+    withAccess: (words: string, seats: readonly OfKind[]) => withAccessIn(counterText.seatKind, words, seats),
     /** A foreign-language ticket also has the label in the venue's language, for door staff: `Reihe / Row`. */
     forDoor: (label: 'row' | 'seat' | 'door' | 'entry' | 'date') =>
       [...new Set([text[label], ofVenue[label]])].join(' / '),

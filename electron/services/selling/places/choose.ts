@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import { type Event, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { termsOf } from '#shared/events/price-terms'
+import { accessFirst } from '#shared/halls/access'
 import { coded } from '#shared/languages/coded'
 import type { Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
@@ -91,7 +92,10 @@ export function choose(
       const prices = (n: number) => want.priceTypes?.[n] ?? want.priceType ?? ''
       const party = named.filter(({ eventId }) => eventId === want.eventId)
       const groups = bestPlaces(state, inventory, type.value, want, { few: 8, ...options, taken, party }).map(
-        group => group.map((place, n) => ticket(event, type.value, prices(n), place, rules)),
+        group => {
+          const inTurn = accessFirst(group, place => place.kind)
+          return group.map(place => ticket(event, type.value, prices(inTurn.indexOf(place)), place, rules))
+        },
       )
       best.push(groups)
       lines.push(...(groups[0] ?? []))

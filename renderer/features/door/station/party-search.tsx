@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { DoorParty } from '#shared/door/contract'
 import type { PassageDirection } from '#shared/door/entry'
-import { placesBySection } from '../../../sale/rules/row-seats'
+import { placesBySection, withAccess } from '../../../sale/rules/row-seats'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -152,7 +152,9 @@ export function PartySearch({
               <span className="text-ink-soft">
                 {dotted(
                   statusOf(one),
-                  one.tickets[0]?.placeLabel ? placesBySection(one.tickets, seatsShown) : text.find.noPlace,
+                  one.tickets[0]?.placeLabel
+                    ? withAccess(placesBySection(one.tickets, seatsShown), one.tickets)
+                    : text.find.noPlace,
                 )}
               </span>
             </button>

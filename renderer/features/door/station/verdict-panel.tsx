@@ -2,6 +2,7 @@ import { Check, CircleHelp, LogOut, ScanBarcode, WifiOff, X } from 'lucide-react
 import type { ReactNode } from 'react'
 import type { DoorVerdict } from '#shared/door/contract'
 import type { DoorResult } from '#shared/door/entry'
+import { accessFirst } from '#shared/halls/access'
 import { classes } from '../../../ui/classes'
 import { KeyedButton } from '../../../ui/keyed-button'
 import { named } from '../../../ui/text'
@@ -71,7 +72,8 @@ export function VerdictPanel(props: { answer: DoorAnswer; timeZone: string; onOv
     )
   const { result, seat, used, performance, doubt, question, isUnlisted, name, number } = verdict
   const alike = answer.verdicts.filter(one => one.result === result)
-  const seats = [...new Set(alike.flatMap(one => (one.seat ? seatWords(one.seat) : [])))]
+  const inTurn = accessFirst(alike, one => one.seat?.seatKind)
+  const seats = [...new Set(inTurn.flatMap(one => (one.seat ? seatWords(one.seat) : [])))]
   const prices = new Set(alike.flatMap(one => (one.seat ? priceWords(one.seat) : [])))
   const advice: Partial<Record<DoorResult, string>> = {
     ...text.advice,

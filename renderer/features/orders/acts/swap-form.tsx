@@ -1,7 +1,9 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
+import { wheelchairsIn } from '#shared/halls/access'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { withAccess } from '../../../sale/rules/row-seats'
 import { useSupervisor } from '../../../stores/approvals'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
@@ -32,6 +34,8 @@ export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFo
     fitting.find(line => ticketKey(line) === theirsKey) ??
     fitting.find(line => isNamedBy(searched, line)) ??
     fitting[0]
+  const takesSpace = mine && theirs && wheelchairsIn([mine, theirs]) === 1
+  const loser = takesSpace && (mine.seatKind === 'wheelchair' ? order : other)
 
   function confirm() {
     if (!mine || !theirs || !other) return
@@ -56,6 +60,7 @@ export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFo
     <Form
       title={ordersText.acts.swap}
       confirm={ordersText.confirm.swap}
+      question={loser ? ordersText.swapTakesSpace(loser.number) : false}
       disabled={!mine || !theirs || mineOver.length > 0}
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
@@ -72,7 +77,7 @@ export function SwapForm({ view: { order, over }, chosen, busy, onLeave }: ActFo
       ) : (
         mine && (
           <p className="rounded-control bg-sunken px-3 py-2">
-            {named(mine.placeLabel)} · {named(mine.priceName)}
+            {withAccess(named(mine.placeLabel), [mine])} · {named(mine.priceName)}
           </p>
         )
       )}
@@ -112,7 +117,7 @@ const isNamedBy = (searched: string, { placeLabel }: TicketLine) =>
 
 const ticketChoice = (line: TicketLine) => ({
   value: ticketKey(line),
-  label: named(line.placeLabel),
+  label: withAccess(named(line.placeLabel), [line]),
   hint: `${named(line.areaName)} · ${named(line.priceName)}`,
 })
 

@@ -3,6 +3,7 @@ import type { NamedPlace, Order, TicketLine } from '#shared/orders/order'
 import { isGivenAway, isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { allows } from '#shared/orders/steps'
 import { inListOrder, ownSeatOn, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
+import { withAccess } from '../../../sale/rules/row-seats'
 import { seasonNameOf } from '../../../sale/rules/season-name'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -155,7 +156,7 @@ function TicketRow({
         )}
       >
         <span className={classes('min-w-0', gone && 'text-ink-faint line-through')}>
-          <span className="block truncate text-label leading-4.25">{named(title)}</span>
+          <span className="block truncate text-label leading-4.25">{withAccess(named(title), [line])}</span>
           <span className="block truncate text-ink-faint text-meta leading-3.75">
             {about.filter(Boolean).join(' · ')}
           </span>

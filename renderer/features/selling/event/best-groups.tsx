@@ -8,6 +8,7 @@ import { useInventory } from '../../../stores/inventory'
 import { IconButton } from '../../../ui/button'
 import { count, counterText, named } from '../../../ui/text'
 import { useDesk } from '../desk'
+import { spacesMissing } from '../exchange'
 import { seatingIn } from '../seating/seat-group'
 import { groupSize, holdSeats } from '../seating/seat-keys'
 import { groupInWords, pieceInWords, reasonsInWords } from '../seating/seating-words'
@@ -20,8 +21,8 @@ const mostWheelchairs = 8
 export function BestGroups({ chosen, onTaken }: { chosen: TicketOffer; onTaken: () => void }) {
   const inventory = useInventory(state => (state.status === 'shown' ? state.inventory : undefined))
   const own = useDesk(state => state.group)
-  const [size, setSize] = useState(() => Math.max(2, groupSize()))
-  const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? 0)
+  const [size, setSize] = useState(() => Math.max(2, groupSize(), spacesMissing()))
+  const [wheelchairs, setWheelchairs] = useState(() => own?.accessible ?? spacesMissing())
   // If the party already has seats, exclude them and any seats that the party was offered earlier.
   const isParty = own?.ticketType === chosen.type.type && own.places.length === size
   const groups = useMemo(() => {

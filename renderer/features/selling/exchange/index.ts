@@ -1,13 +1,15 @@
 import { navigate } from 'wouter/use-hash-location'
 import { mustChooseRefund } from '#shared/orders/payment-methods'
+import { accessFirst, wheelchairsIn } from '#shared/halls/access'
 import {
   type ExchangeInProgress,
   type ExchangeSettlement,
   exchangeInForce,
 } from '../../../sale/exchange/exchange-store'
-import { currentBill, exchanging, notify, useExchange, useTill } from '../../../sale/page-till'
+import { currentBasket, currentBill, exchanging, notify, useExchange, useTill } from '../../../sale/page-till'
 import { stillWanted } from '../../../sale/rules/exchange-bill'
 import { inCash } from '../../../stores/terminal'
+import { confirmIfNeeded } from '../../../ui/confirm-prompt'
 import { keysWaitFor } from '../../../ui/next-screen'
 import { orderPath } from '../../../ui/paths'
 import { exchangeText } from '../../../ui/text'
@@ -34,14 +36,26 @@ function isMeant(again: () => void): boolean {
   return false
 }
 
-/** Completes the exchange with the given payments or refund method. */
+/** How many of the old tickets' wheelchair spaces have no replacement yet. Zero outside an exchange. */
+export const spacesMissing = (): number =>
+  Math.max(
+    0,
+    wheelchairsIn(currentBill().exchange?.given ?? []) - wheelchairsIn(currentBasket()?.lines ?? []),
+  )
+
+/** Completes the exchange with the given payments or refund method. Asks before giving up a wheelchair space. */
 export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure = false): void {
   const exchange = exchangeNow()
   if (!exchange || currentBill().ticketCount === 0 || !canTender()) return
   if (!isSure && !isMeant(() => settleExchange(settlement, true))) return
-  clearDigits()
-  const settled = exchanging.settle({ payments: [], ...settlement })
-  if (exchange.isReserved) keysWaitFor(settled.then(() => exchangeNow() === undefined))
+  const missing = spacesMissing()
+  confirmIfNeeded(missing > 0 && exchangeText.givesUpSpaces(missing), () => {
+    // The hold may have expired while the question was open.
+    if (!canTender()) return
+    clearDigits()
+    const settled = exchanging.settle({ payments: [], ...settlement })
+    if (exchange.isReserved) keysWaitFor(settled.then(() => exchangeNow() === undefined))
+  })
 }
 
 /** Completes the exchange, with the difference paid in cash. */
@@ -96,7 +110,12 @@ export function stillWantedNow(): string[] {
         : { priceType: line.of.priceType, count: line.count },
     ),
   )
-  return exchange ? stillWanted(exchange.given, taken) : []
+  return exchange
+    ? stillWanted(
+        accessFirst(exchange.given, line => line.seatKind),
+        taken,
+      )
+    : []
 }
 
 /**

@@ -3,6 +3,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { admittedAmong } from '#shared/orders/order-rules'
 import { useExchange } from '../../../sale/page-till'
 import type { Bill } from '../../../sale/rules/bill'
+import { withAccess } from '../../../sale/rules/row-seats'
 import { useSeatPlan } from '../../../stores/inventory'
 import { useTimeZone } from '../../../stores/terminal'
 import { AdmittedWarning } from '../../../ui/admitted-warning'
@@ -48,7 +49,7 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
   const { placeLabel, areaName, ticketName, priceName, priceMinor } = line
   const title = placeLabel === areaName ? ticketName : placeLabel
   return (
-    <li className="grid h-8 grid-cols-[auto_minmax(0,1fr)_auto_--spacing(9)] items-center gap-x-1.5 border-line border-t pl-4">
+    <li className="grid min-h-8 grid-cols-[auto_minmax(0,1fr)_auto_--spacing(9)] items-center gap-x-1.5 border-line border-t pl-4">
       <span className="grid h-6 min-w-6.5 place-items-center rounded-key border border-line-strong text-ink-soft">
         <CornerUpLeft size={14} aria-hidden />
       </span>
@@ -57,6 +58,7 @@ function Returning({ line, currency }: { line: TicketLine; currency: string }) {
         <span className="text-ink-faint text-meta">
           {title === ticketName ? ` · ${named(priceName)}` : ` · ${named(areaName)} · ${named(priceName)}`}
         </span>
+        <span className="block font-semibold text-meta empty:hidden">{withAccess('', [line])}</span>
       </span>
       <span className="min-w-14.5 text-right text-ink-soft text-label tabular-nums">
         −{formatMoney(priceMinor, currency)}

@@ -1,3 +1,4 @@
+import { accessFirst } from '#shared/halls/access'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { PlaceSelection } from '#shared/selling/contract'
@@ -41,7 +42,8 @@ export function seatingIn(
 /** The group's tickets that are still in the basket, since a seat may have been removed manually. */
 export function groupLines(group: SeatGroup | undefined): TicketLine[] {
   if (!group) return []
-  return (currentBasket()?.lines ?? []).filter(line => group.places.some(place => isSamePlace(place, line)))
+  const lines = accessFirst(currentBasket()?.lines ?? [], line => line.seatKind)
+  return lines.filter(line => group.places.some(place => isSamePlace(place, line)))
 }
 
 /** The basket's tickets, plus the reservation's tickets if the cashier is adding to a reservation. */

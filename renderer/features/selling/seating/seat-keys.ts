@@ -1,4 +1,5 @@
 import { partyOf } from '#shared/events/price-terms'
+import { accessFirst, wheelchairsIn } from '#shared/halls/access'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Basket, PlaceSelection } from '#shared/selling/contract'
@@ -10,12 +11,12 @@ import { listedPrice } from '../../../sale/rules/picks'
 import { type PlaceId, placeOf } from '../../../sale/rules/places'
 import type { TicketRequest } from '../../../sale/rules/requests'
 import { isTillInUse } from '../../../sale/till-store'
-import { seatAt } from '../../../seat-plan/plan'
+import { seatAt, seatKinds } from '../../../seat-plan/plan'
 import type { BasketsState } from '../../../stores/baskets'
 import type { PlannedInventory } from '../../../stores/inventory'
 import { currentChoice, type EventSelection } from '../choice'
 import { clearChoice, type Gathering, type SeatGroup, useDesk } from '../desk'
-import { exchangeNow } from '../exchange'
+import { exchangeNow, spacesMissing } from '../exchange'
 import { finder } from './find-seats'
 import { givenBack } from './give-back'
 import { chosenByHand, groupLines, groupOf, sameRequest, seatingIn, seatsBeside } from './seat-group'
@@ -151,7 +152,8 @@ async function holdInstead(
   accessible: number,
 ) {
   const before = groupLines(useDesk.getState().group)
-  const wanted = seats.flatMap((seat, n): PlaceSelection[] => {
+  const kindOf = (seat: PlaceId) => seatKinds[inventory.plan.kind[seatAt(inventory.plan, seat) ?? -1] ?? 0]
+  const wanted = accessFirst(seats, kindOf).flatMap((seat, n): PlaceSelection[] => {
     const index = seatAt(inventory.plan, seat)
     const zone = inventory.plan.zones[inventory.plan.zone[index ?? -1] ?? -1]
     const offer = zone === undefined ? undefined : offerForZone(offers, zone)
@@ -216,7 +218,9 @@ async function hold(gathering: Gathering, asked: EventSelection | undefined) {
   const choice = isInFront(eventId) ? currentChoice() : asked
   if (choice?.inventory.event.eventId !== eventId) return
   const isShown = (basket: Basket) => basketShown(basket, () => answered(gathering))
-  const byHand = gathering.accessible === 0 ? chosenByHand(gathering) : []
+  // An exchange replaces its wheelchair spaces first, unless the cashier has just been told that there are none.
+  const missing = lacking ? 0 : spacesMissing()
+  const byHand = gathering.accessible + missing === 0 ? chosenByHand(gathering) : []
   const joined = byHand.length > 0 ? await seatsBeside(choice, gathering) : undefined
   if (joined) {
     await places.exchange(joined.wanted, [], isShown)
@@ -224,16 +228,12 @@ async function hold(gathering: Gathering, asked: EventSelection | undefined) {
     return
   }
   const before = group && sameRequest(group, gathering) ? groupLines(group) : []
-  await holdBest(
-    choice.inventory,
-    {
-      ...gathering,
-      priceTypes: [...before.map(line => line.priceType), ...gathering.priceTypes],
-      accessible: (before.length > 0 ? (group?.accessible ?? 0) : 0) + gathering.accessible,
-    },
-    before,
-    isShown,
+  const priceTypes = [...before.map(line => line.priceType), ...gathering.priceTypes]
+  const accessible = Math.max(
+    (before.length > 0 ? (group?.accessible ?? 0) : 0) + gathering.accessible,
+    Math.min(priceTypes.length, wheelchairsIn(before) + missing),
   )
+  await holdBest(choice.inventory, { ...gathering, priceTypes, accessible }, before, isShown)
   await warnOfSeats(choice, { lacking })
 }
 
@@ -259,12 +259,14 @@ async function holdBest(
   const hasParty = priceTypes.some(
     priceType => listedPrice({ ...request, priceType }, inventory.ticketTypes)?.party,
   )
+  // The first prices are for the wheelchair spaces and their companion seats.
+  const fixed = hasParty ? priceTypes.length : 2 * accessible
   const want: PlaceSelection = {
     pick: 'best',
     eventId,
     ticketType,
     count: priceTypes.length,
-    priceTypes: hasParty ? [...priceTypes] : sharedOut(priceTypes),
+    priceTypes: [...priceTypes.slice(0, fixed), ...sharedOut(priceTypes.slice(fixed))],
     ...(accessible > 0 && { accessible }),
   }
   await places.exchange([want], instead, async basket => {

@@ -178,6 +178,7 @@ export const actsText = {
   swapSeveral: n => `${count(n)} Aufträge gefunden. Geben Sie die Nummer ein.`,
   swapNotTheSame: (number, ticketName) =>
     `${number} hat für diese Veranstaltung kein Ticket derselben Art (${ticketName}). Tauschen Sie die Tickets stattdessen um.`,
+  swapTakesSpace: number => `Auftrag ${number} würde einen Rollstuhlplatz verlieren. Trotzdem tauschen?`,
   swapWhy: 'Die Preise bleiben. Beide erhalten ein neues Ticket; die alten gelten nicht mehr.',
   outcome: 'Was hat das Kartenterminal getan?',
   outcomes: {

@@ -49,6 +49,8 @@ export const exchangeText: Catalogue['exchangeText'] = {
     next: 'Wählen Sie die übrigen, oder tauschen Sie trotzdem um.',
   }),
   fewerDo: (given, taken) => `${count(given)} gegen ${count(taken)} tauschen`,
+  givesUpSpaces: n =>
+    `Der Kunde würde ${counted(n, 'Rollstuhlplatz', 'Rollstuhlplätze')} verlieren. Ist das so gewünscht?`,
   card: {
     why: 'Die neuen Plätze sind gehalten. Der Umtausch gilt, sobald Sie die Zahlung bestätigen. Ist die Karte schon belastet, bestätigen Sie nur.',
     isCharged: amount => `${amount} wurden belastet, doch noch ist nichts umgetauscht`,

@@ -184,6 +184,7 @@ export const actsText = {
   swapSeveral: (n: number) => `${count(n)} orders found. Type the order number.`,
   swapNotTheSame: (number: string, ticketName: string) =>
     `${number} has no ticket of the same kind (${ticketName}) for this event. Exchange the tickets instead.`,
+  swapTakesSpace: (number: string) => `Order ${number} would lose a wheelchair space. Swap anyway?`,
   swapWhy: 'Prices stay the same. Both customers get a new ticket, and the old tickets are no longer valid.',
   outcome: 'Was the card charged?',
   outcomes: {

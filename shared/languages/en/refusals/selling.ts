@@ -117,7 +117,7 @@ export const sellingSentences: RefusalTexts<typeof sellingRefusals> = {
 
 function remainderText(left: number, wheelchairPlaces = false): string {
   if (wheelchairPlaces)
-    return left === 0 ? 'has no wheelchair spaces left' : `has only ${count(left)} wheelchair spaces left`
+    return left === 0 ? 'has no wheelchair spaces left' : `has only ${counted(left, 'wheelchair space')} left`
   return left === 0 ? 'is sold out' : `has only ${count(left)} left`
 }
 

@@ -67,6 +67,8 @@ export const exchangeText = {
     next: 'Choose the rest, or exchange anyway.',
   }),
   fewerDo: (given: number, taken: number) => `Exchange ${count(given)} for ${count(taken)}`,
+  givesUpSpaces: (n: number) =>
+    `The customer would lose ${counted(n, 'wheelchair space')}. Is that what they want?`,
 
   card: {
     why: 'The new seats are held until you confirm the payment. If the card has already been charged, confirm without charging it again.',

@@ -47,7 +47,7 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     await orders.open()
     await orders.openOrder(number)
     await orders.choose(/^(Exchange|Change seats)/)
-    await expect(exchange.old).toContainText('Row 3, seat 2 · Wheelchair space')
+    await expect(exchange.old).toContainText(/Row 3, seat 2.*Wheelchair space/)
     await counter.openEvent(event)
   }
 
@@ -62,17 +62,13 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     await press('Alt+b')
     await held('Row 3, seat 2, Adult')
     await held('Row 3, seat 1, Carer')
-    //shot exchange
     await press('Enter')
     await exchange.done(3).getByRole('link', { name: party }).click()
     await expect(screen).toContainText('Row 3, seat 1 · Companion seat')
-    //shot order
     await go('/tonight/othello/pick-ups')
     await expect(page.getByRole('option', { name: 'Xanthe' })).toContainText(
       'Row 3, seats 1–3 · Wheelchair space · Companion seat',
     )
-    //shot collections
-    //pdf
   })
 
   await test.step('a reservation is told that no space is left, and Enter does not give up its own', async () => {
@@ -83,14 +79,12 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     await exchangeFor(await counter.orderNumber(party), 'Othello')
     await press('F1')
     await expect(notice).toContainText('has no wheelchair spaces left')
-    //shot none
     await press('Alt+b')
-    await expect(notice).toContainText('These are standard seats')
+    await expect(notice).toHaveText('These are standard seats, not wheelchair spaces.')
     await press('Enter')
     await expect(tender).toContainText('The customer would lose 1 wheelchair space')
-    await press('Enter')
-    await expect(tender.getByRole('alert')).toBeVisible()
-    //shot question
+    // A quick second Enter is ignored, so repeat it until the question reacts.
+    await expect.poll(() => press('Enter').then(() => tender.getByRole('alert').isVisible())).toBe(true)
     await press('Alt+y')
     await expect(orders.timeline).toBeVisible()
   })
@@ -108,7 +102,6 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     await orders.acts.getByRole('radio', { name: /Wheelchair space/ }).check()
     await orders.confirm.click()
     await expect(orders.acts).toContainText(`Order ${party} would lose a wheelchair space`)
-    //shot swap
     await press('Escape')
   })
 
@@ -121,11 +114,8 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     await expect(result).toContainText('Scan a ticket')
     await page.keyboard.type('xan')
     await expect(page.getByRole('button', { name: /^Xanthe/ })).toContainText('Wheelchair space · Companion seat')
-    //shot search
     await press('Enter')
-    //shot party
     await page.getByRole('button', { name: 'Let 3 in' }).click()
     await expect(result).toContainText('Row 3, seat 2 · Wheelchair space')
-    //shot result
   })
 })

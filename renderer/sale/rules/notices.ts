@@ -217,13 +217,8 @@ export function viewNotice(lines: readonly TicketLine[]): Notice | undefined {
 /** Warns that the seats just held are ordinary seats, although a wheelchair place was requested earlier. */
 export function ordinarySeatsNotice(lacking: number, elsewhere: readonly Elsewhere[]): Notice {
   const { what, next } = tillText.ordinarySeats
-  return {
-    tone: 'warn',
-    what,
-    next: elsewhere.length > 0 ? next : '',
-    others: elsewhereOffers(elsewhere),
-    lacking,
-  }
+  const others = elsewhereOffers(elsewhere.filter(({ is }) => is === 'all'))
+  return { tone: 'warn', what, next: others.length > 0 ? next : '', others, lacking }
 }
 
 /** Warns that a party is split across several parts of the hall. `together` lists zones where it fits in one part. */

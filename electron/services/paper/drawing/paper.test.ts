@@ -5,6 +5,7 @@ import { allEnglish } from '#shared/base/venue-languages'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { createSigner, newPrivateKey, verifyTicket } from '../../codes/tickets/signature'
 import { invoicePaper, receiptPaper } from '../documents/bill'
+import { headerPaper } from '../documents/header'
 import { refundPaper } from '../documents/refund'
 import { ticketPaper } from '../documents/ticket'
 import { loadCanvas } from './canvas'
@@ -68,6 +69,12 @@ const strange = {
   'without a space': 'ש'.repeat(10_000),
   'of control characters': '\u001b@\u001dV\u0000',
 }
+
+it('names the access seats on an envelope’s slip', () => {
+  const kinds = ['companion', 'wheelchair', 'wheelchair', 'restricted-view'] as const
+  const lines = kinds.map((seatKind, slot) => line({ seatKind, slot, placeLabel: `Row F, seat ${slot + 1}` }))
+  expect(headerPaper(order({ lines }), 'Ada', venue).note).toMatch(/3, 4 · 2 × Wheelchair space · Companion seat$/)
+})
 
 describe('a ticket as an image', () => {
   it.each(Object.entries({ plain: 'Figaro', ...strange }))(

@@ -17,7 +17,10 @@ const marks: Record<string, Partial<PlanSeat>> = {
 }
 const change = ({ seatId }: PlanSeat) => ({ zone: seatId.startsWith('s1-1-') ? 'a' : 'b', ...marks[seatId] })
 const front = frontTicket([adultPrice, { priceType: 'carer', name: 'Carer', priceMinor: 5_00 }])
-const ticketTypes = [front, { ...front, type: 'back', name: 'Back', sells: { by: 'zones' as const, zones: ['b'] } }]
+const ticketTypes = [
+  front,
+  { ...front, type: 'back', name: 'Back', sells: { by: 'zones' as const, zones: ['b'] } },
+]
 
 test('a wheelchair party keeps its space in an exchange, is shown with it, and loses it only after a question', async ({
   startTill,
@@ -113,7 +116,9 @@ test('a wheelchair party keeps its space in an exchange, is shown with it, and l
     const result = page.getByRole('status', { name: 'Door' })
     await expect(result).toContainText('Scan a ticket')
     await page.keyboard.type('xan')
-    await expect(page.getByRole('button', { name: /^Xanthe/ })).toContainText('Wheelchair space · Companion seat')
+    await expect(page.getByRole('button', { name: /^Xanthe/ })).toContainText(
+      'Wheelchair space · Companion seat',
+    )
     await press('Enter')
     await page.getByRole('button', { name: 'Let 3 in' }).click()
     await expect(result).toContainText('Row 3, seat 2 · Wheelchair space')

@@ -73,7 +73,9 @@ const strange = {
 it('names the access seats on an envelope’s slip', () => {
   const kinds = ['companion', 'wheelchair', 'wheelchair', 'restricted-view'] as const
   const lines = kinds.map((seatKind, slot) => line({ seatKind, slot, placeLabel: `Row F, seat ${slot + 1}` }))
-  expect(headerPaper(order({ lines }), 'Ada', venue).note).toMatch(/3, 4 · 2 × Wheelchair space · Companion seat$/)
+  expect(headerPaper(order({ lines }), 'Ada', venue).note).toMatch(
+    /3, 4 · 2 × Wheelchair space · Companion seat$/,
+  )
 })
 
 describe('a ticket as an image', () => {

@@ -95,7 +95,12 @@ export function VerdictPanel(props: { answer: DoorAnswer; timeZone: string; onOv
       <ul className="text-figure">
         {seats.slice(0, seatsShown).map(words => (
           <li key={words} className="text-balance">
-            {words}
+            {/* On a phone, a long line must not break between "seat" and its number. */}
+            {words.split(/(?<= · )/).map(part => (
+              <span key={part} className="inline-block whitespace-pre-wrap">
+                {part}
+              </span>
+            ))}
           </li>
         ))}
         {seats.length > seatsShown && <li>{text.moreSeats(seats.length - seatsShown)}</li>}

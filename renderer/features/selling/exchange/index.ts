@@ -1,6 +1,6 @@
 import { navigate } from 'wouter/use-hash-location'
-import { mustChooseRefund } from '#shared/orders/payment-methods'
 import { accessFirst, wheelchairsIn } from '#shared/halls/access'
+import { mustChooseRefund } from '#shared/orders/payment-methods'
 import {
   type ExchangeInProgress,
   type ExchangeSettlement,

@@ -1,12 +1,9 @@
 /** A seat or a ticket. Its kind may be one that a later release added. */
 export type OfKind = { seatKind?: string | undefined }
 
-const accessKinds = ['wheelchair', 'companion'] as const
+const countOf = (seats: readonly OfKind[], kind: string) => seats.filter(one => one.seatKind === kind).length
 
-const countOf = (seats: readonly OfKind[], kind: string) =>
-  seats.filter(seat => seat.seatKind === kind).length
-
-export const wheelchairsIn = (seats: readonly OfKind[]): number => countOf(seats, 'wheelchair')
+export const wheelchairsIn = (seats: readonly OfKind[] = []): number => countOf(seats, 'wheelchair')
 
 /** Puts wheelchair spaces first and companion seats next, so that each person keeps their kind of seat when a party moves. */
 export function accessFirst<T>(seats: readonly T[], kindOf: (seat: T) => string | undefined): T[] {
@@ -16,11 +13,11 @@ export function accessFirst<T>(seats: readonly T[], kindOf: (seat: T) => string 
 
 /** Adds the access seats to a description of some seats: `Row A, seats 1–4 · 2 × Wheelchair space · Companion seat`. */
 export function withAccessIn(
-  names: Record<(typeof accessKinds)[number], string>,
+  names: Record<'wheelchair' | 'companion', string>,
   words: string,
   seats: readonly OfKind[],
 ): string {
-  const access = accessKinds.flatMap(kind => {
+  const access = (['wheelchair', 'companion'] as const).flatMap(kind => {
     const count = countOf(seats, kind)
     return count === 0 ? [] : count === 1 ? names[kind] : `${count} × ${names[kind]}`
   })

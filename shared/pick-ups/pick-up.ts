@@ -3,6 +3,7 @@ import { instant } from '../events/event'
 import { callOutcome } from '../waiting/entry'
 
 const deed = z.looseObject({ at: instant, byName: z.string() })
+const place = z.looseObject({ areaName: z.string(), placeLabel: z.string(), seatKind: z.string().optional() })
 
 /** A reservation, or a paid order whose tickets were left at the box office. */
 export const pickUp = z.looseObject({
@@ -14,9 +15,7 @@ export const pickUp = z.looseObject({
   guestOf: z.string().optional(),
   note: z.string().optional(),
   /** The places for the requested performance. */
-  places: z.array(
-    z.looseObject({ areaName: z.string(), placeLabel: z.string(), seatKind: z.string().optional() }),
-  ),
+  places: z.array(place),
   /** How many other tickets the order has. */
   otherTickets: z.number(),
   /** The customer's other purchases. Gift cards have no name. */

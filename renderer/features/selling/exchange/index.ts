@@ -38,10 +38,7 @@ function isMeant(again: () => void): boolean {
 
 /** How many of the old tickets' wheelchair spaces have no replacement yet. Zero outside an exchange. */
 export const spacesMissing = (): number =>
-  Math.max(
-    0,
-    wheelchairsIn(currentBill().exchange?.given ?? []) - wheelchairsIn(currentBasket()?.lines ?? []),
-  )
+  Math.max(0, wheelchairsIn(currentBill().exchange?.given) - wheelchairsIn(currentBasket()?.lines))
 
 /** Completes the exchange with the given payments or refund method. Asks before giving up a wheelchair space. */
 export function settleExchange(settlement: Partial<ExchangeSettlement>, isSure = false): void {
@@ -110,12 +107,8 @@ export function stillWantedNow(): string[] {
         : { priceType: line.of.priceType, count: line.count },
     ),
   )
-  return exchange
-    ? stillWanted(
-        accessFirst(exchange.given, line => line.seatKind),
-        taken,
-      )
-    : []
+  const given = accessFirst(exchange?.given ?? [], line => line.seatKind)
+  return stillWanted(given, taken)
 }
 
 /**

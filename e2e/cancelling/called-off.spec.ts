@@ -89,6 +89,9 @@ test('a performance is postponed, then cancelled within twenty key presses, and 
   await test.step('a gift card, another date and a bank refund', async () => {
     await serve(1)
     await press('Alt+g')
+    await expect(acts).toContainText('The customer gets a new gift card instead of money.')
+    await expect(acts.getByRole('button', { name: /^Issue a gift card for €18.00/ })).toBeFocused()
+    await press('Enter')
     await expect(acts).toContainText('€18.00 refunded to a new gift card')
     await serve(2)
     await press('Alt+o')

@@ -44,6 +44,23 @@ test(
       await expect(page.getByText('Give the customer €50.00 from the drawer.')).toBeVisible()
     })
 
+    await test.step('a stolen gift card is blocked, and its balance moves to a new code', async () => {
+      await go('/manage/gifts')
+      await page.getByLabel('Code', { exact: true }).fill('STOLEN')
+      await page.getByLabel('Amount').fill('80')
+      await button('Issue a card for €80.00').click()
+      await page
+        .getByRole('row', { name: /STOLEN/ })
+        .getByRole('button', { name: 'Block…' })
+        .click()
+      await page.getByLabel('Code', { exact: true }).fill('SAFE')
+      await button('Move €80.00 to the new code').click()
+      await press('Alt+y')
+      await expect(page.getByRole('row', { name: /SAFE/ })).toContainText('€80.00')
+      await expect(page.getByRole('row', { name: /STOLEN/ })).toContainText('replaced')
+      await expect(button('Print the new card')).toBeVisible()
+    })
+
     await test.step('a sale of just a programme has a receipt', async () => {
       await go('/counter')
       await counter.openEvent('Night Freight')

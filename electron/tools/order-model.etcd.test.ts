@@ -10,6 +10,7 @@ import { listedOrder } from '#shared/door/listed-order'
 import { amountOf, totalOf, turnoverMinor } from '#shared/drawers/figures'
 import type { Posting } from '#shared/drawers/posting'
 import { withEntries } from '#shared/orders/entries/index'
+import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { taxesIn } from '#shared/orders/taxes'
@@ -90,7 +91,7 @@ function expectNoSourceOverdrawn({ order }: Examined, before: Examined | undefin
     if (refund.status !== 'due') continue
     const source = sourceOf(refund)
     expect(
-      amountOf(refunds.filter(other => sourceOf(other) === source)),
+      amountOf(netRefunds(order).filter(other => sourceOf(other) === source)),
       `refunded or due as ${source}`,
     ).toBeLessThanOrEqual(
       amountOf(payments.filter(({ method, status }) => method === source && status === 'captured')),
@@ -196,10 +197,13 @@ function expectAgreement({ order, facts }: Examined, shown: Awaited<ReturnType<t
       amountOf(taxesIn(order)),
     )
   expect(shown.returnedMinor, 'refunded, in the API').toBe(
-    0 - sum(payments.map(row => Math.min(0, row.amount_minor))),
+    0 -
+      sum(payments.map(row => Math.min(0, row.amount_minor))) -
+      amountOf(order.payments.filter(one => one.isCreditTakenBack)),
   )
   expect(shown.dueBackMinor, 'due back, in the API').toBe(
-    sum(facts.orders.map(row => row.mischarged_minor)) - sum([...tickets, ...deposits].map(row => row.due_minor)),
+    sum(facts.orders.map(row => row.mischarged_minor)) -
+      sum([...tickets, ...deposits].map(row => row.due_minor)),
   )
 }
 

@@ -1,5 +1,6 @@
 import { keptGoods, leftForTicketsMinor } from '../codes/goods'
 import { type Event, salesEndMs } from '../events/event'
+import { netRefunds, owedIn } from '../orders/gift-credit'
 import type { Order, Refund, TicketLine } from '../orders/order'
 import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
@@ -14,8 +15,8 @@ export const cancellingStep = (cancellation: { operationId: string }, orderId: s
 export const isCancellingStep = ({ orderId }: Order, operationId: string) =>
   operationId.endsWith(`.${orderId}`)
 
-export const isCalledOff = (order: Order, { operationId, postponedEventId }: Refund) =>
-  postponedEventId !== undefined || isCancellingStep(order, operationId)
+export const isCalledOff = (order: Order, refund: Refund) =>
+  refund.postponedEventId !== undefined || isCancellingStep(order, owedIn(refund))
 
 /** Whether cancelling this performance removed tickets from the order. */
 export const lostToCancellation = (order: Order, eventId: string): boolean =>
@@ -85,8 +86,9 @@ export function linesLost(order: Order, eventId: string, operationId: string): T
 export function lossesAt(order: Order, { eventId, cancellation }: Event): CancellationLoss[] {
   if (order.blank !== undefined && order.status === 'void') return []
   const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
+  const net = netRefunds(order)
   return order.operations.flatMap(operationId => {
-    const refunds = order.refunds.filter(refund => refund.operationId === operationId)
+    const refunds = net.filter(refund => owedIn(refund) === operationId)
     if (operationId !== cancelledIn && refunds[0]?.postponedEventId !== eventId) return []
     const rebookedIn = order.rebooked?.findLast(rebooking => rebooking.lostIn === operationId)?.orderId
     return { operationId, lines: linesLost(order, eventId, operationId), refunds, rebookedIn }
@@ -96,6 +98,7 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Cancel
 /** Whether the money can be put towards another date: the tickets were paid for, and the venue still holds the payment. */
 export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =>
   refunds.some(refund => refund.lines.length > 0 || unplaced(order).length > 0) &&
+  !order.refunds.some(({ reopens }) => refunds.some(({ refundId }) => refundId === reopens?.refundId)) &&
   refunds.every(
     refund =>
       (refund.status === 'due' && !isThirdParty(refund)) ||

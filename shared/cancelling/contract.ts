@@ -116,11 +116,14 @@ export const cancellingContract = {
     )
     .output(order)
     .errors({ ...cannotChange, ...refusing('NOT_ITS_TICKETS', 'APPROVAL_NEEDED', 'GIFT_TOO_LOW') }),
-  /** Puts the refunds due for cancelled or postponed performances on a new gift card. */
+  /**
+   * Puts the refunds due for cancelled or postponed performances on a new gift card.
+   * `creditMinor` is the order's `automaticCreditMinor`, if that is to move to the new card too.
+   */
   toGiftCard: writes('cashier')
-    .input(step.extend({ code }))
+    .input(step.extend({ code, creditMinor: z.number().int().min(0).optional() }))
     .output(order)
-    .errors({ ...cannotChange, ...refusing('CODE_TAKEN') }),
+    .errors({ ...cannotChange, ...refusing('CODE_TAKEN', 'GIFT_TOO_LOW') }),
   /** The production's dates that are on sale, and the places that the party would get on each date. */
   otherDates: reads('cashier')
     .input(loss)

@@ -21,6 +21,9 @@ const gift = z.looseObject({
   isImported: z.boolean().optional(),
   /** When the card expires. */
   until: z.string().optional(),
+  isBlocked: z.boolean().optional(),
+  /** The code that took over the balance. Only managers see it. */
+  replacedBy: z.string().optional(),
 })
 export type GiftCard = z.infer<typeof gift>
 
@@ -101,6 +104,11 @@ export const codesContract = {
     .input(z.strictObject({ operationId: id, code: nameId }))
     .output(gift)
     .errors(refusing('NOT_FOUND', 'GIFT_IS_SOLD', 'EDITED_MEANWHILE')),
+  /** Blocks a card for good. With `moveTo`, a new card with that code takes over its balance, expiry date and later refunds. */
+  blockGift: writes('manager')
+    .input(z.strictObject({ operationId: id, code: nameId, moveTo: id.optional() }))
+    .output(gift)
+    .errors(refusing('NOT_FOUND', 'CODE_TAKEN', 'EDITED_MEANWHILE')),
   /** Adds a merchandise item, or updates the one with the same id. */
   setArticle: writes('manager')
     .input(z.strictObject({ operationId: id, article }))

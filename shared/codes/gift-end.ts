@@ -2,12 +2,16 @@ export const hasEnded = ({ until }: { until?: string | undefined }, nowMs: numbe
   until !== undefined && Date.parse(until) <= nowMs
 
 /** Why a gift card is no longer valid. Undefined if it is valid or merely used up. */
-export const whyOver = (
-  gift: { until?: string | undefined; state?: string | undefined; balanceMinor: number },
+export function whyOver(
+  gift: {
+    until?: string | undefined
+    state?: string | undefined
+    isBlocked?: boolean | undefined
+    balanceMinor: number
+  },
   nowMs: number,
-): 'ended' | 'cancelled' | undefined =>
-  hasEnded(gift, nowMs)
-    ? 'ended'
-    : gift.state === 'cancelled' && gift.balanceMinor === 0
-      ? 'cancelled'
-      : undefined
+): 'blocked' | 'ended' | 'cancelled' | undefined {
+  if (gift.isBlocked) return 'blocked'
+  if (hasEnded(gift, nowMs)) return 'ended'
+  return gift.state === 'cancelled' && gift.balanceMinor === 0 ? 'cancelled' : undefined
+}

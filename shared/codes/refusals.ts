@@ -8,7 +8,7 @@ export const codeRefusals = {
     data: z.looseObject({
       code: z.string(),
       balanceMinor: z.number(),
-      reason: z.enum(['unknown', 'unpaid', 'cancelled', 'other-currency', 'ended']).optional(),
+      reason: z.enum(['unknown', 'unpaid', 'cancelled', 'other-currency', 'ended', 'blocked']).optional(),
     }),
   },
   VOUCHER_UNUSABLE: {

@@ -43,6 +43,7 @@ export const orderActions = {
   refund: money.extend({ tickets: number, method: paymentMethod.optional(), eventId: text.optional() }),
   void: money,
   'paid-back': money,
+  'credit-returned': money,
   exchange: onOrder.extend({ differenceMinor: number, currency: text, from: number, to: number }),
   swap: onOrder.extend({ with: text, place: text, other: text }),
   'payment-corrected': onOrder.extend({ paymentId: text, from: paymentMethod, to: paymentMethod }),

@@ -242,6 +242,10 @@ export const ordersContract = {
       step.extend({ only: id.optional(), to: refundMethod.optional(), onlyBefore: z.boolean().optional() }),
     )
     .errors(refusing('GIFT_TOO_LOW', 'REFUND_TOO_HIGH')),
+  /** Takes the order's `returnableCredit`, which must total `amountMinor`, off its gift cards and makes it due again. */
+  returnCredit: changes('credit-returned')
+    .input(step.extend({ amountMinor: amountMinor.min(1) }))
+    .errors(refusing('GIFT_TOO_LOW')),
 
   /** Determines for certain whether a step whose response was lost was carried out. */
   settleStep: writes('cashier')

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id } from '../base/ids'
 import { price } from '../events/event'
-import { order } from './order'
+import { order, payment } from './order'
 import { orderFilter } from './order-filter'
 import { orderState } from './order-states'
 import { place } from './place'
@@ -138,6 +138,10 @@ export const orderView = z.looseObject({
     .optional(),
   /** The payments that refunds go to. For an order rebooked to another date, these are the payments for the cancelled date. */
   firstPayments: order.shape.payments.optional(),
+  /** Unspent gift card credit from the order's refunds, by the method that it can be returned to. */
+  returnableCredit: z.array(payment.pick({ method: true, amountMinor: true })).optional(),
+  /** Unspent credit that a cancellation or postponement put back on the gift cards that paid for the order. */
+  automaticCreditMinor: z.number().optional(),
   /** The current prices of the order's ticket types. */
   priceLists: z.array(z.looseObject({ eventId: id, ticketType: id, prices: z.array(price) })).optional(),
   /** Each step that removed tickets because their performance was cancelled or postponed. */

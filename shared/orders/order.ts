@@ -177,6 +177,11 @@ export const payment = z.looseObject({
     .optional(),
   /** A part payment, made while the order stays reserved. */
   isDeposit: z.boolean().optional(),
+  /**
+   * The payment only takes a refund's unspent credit back from a gift card; see `reopens`. It is recorded as a deposit,
+   * because the venue holds the money for the customer.
+   */
+  isCreditTakenBack: z.boolean().optional(),
   /** For a deposit: the step that took the money. */
   takenIn: id.optional(),
   at: instant,
@@ -209,6 +214,11 @@ export const refund = z.looseObject({
   newGiftMinor: amountMinor.optional(),
   /** The method by which the refund was originally due, if it was paid another way, such as onto a gift card. */
   dueBy: paymentMethod.optional(),
+  /**
+   * Set if this refund replaces credit that the refund `refundId` put on a gift card. `paymentId` is the payment that
+   * funded the credit, and `owedIn` is the step that first made the money due. The earlier refund stays unchanged.
+   */
+  reopens: z.looseObject({ refundId: z.string(), paymentId: z.string(), owedIn: id }).optional(),
   /** When the refund became due. Set once it has been paid. */
   dueSince: instant.optional(),
   /** The shift in which the money was paid out. */

@@ -53,6 +53,7 @@ const steps = {
   'event-refunded': { from: ['sold', 'reserved'], approval: 'never' },
   /** The amount and method were approved when the refund became due. */
   'paid-back': { from: anyState, approval: 'other-way' },
+  'credit-returned': { from: ['reserved', 'sold', 'released', 'void'], approval: 'always' },
 
   // These steps affect the cash expected in the drawer. Correcting a payment from cash to card lowers that amount.
   'payment-corrected': { from: ['sold', 'reserved'], whileDue: ['void', 'released'], approval: 'late' },

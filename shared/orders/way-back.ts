@@ -78,7 +78,8 @@ export const waysOwed = (order: Order, dueMinor: number, returned: Returned) =>
 export function paymentsBehind(order: Order, { refundId }: Refund): Payment[] {
   const funding: Funding = {}
   for (const entry of entriesOf(order))
-    if (entry.refund === refundId && entry.from === 'credit') addFunding(funding, entry.funding)
+    if (entry.refund === refundId && (entry.from === 'credit' || entry.to === 'due'))
+      addFunding(funding, entry.funding)
   return order.payments.filter(({ paymentId }) => paymentId in funding)
 }
 

@@ -234,6 +234,11 @@ export const paperContract = {
   testTicket: reads('cashier')
     .input(z.strictObject({}))
     .output(z.looseObject({ base64: z.string().optional() })),
+  /** Prints a gift card with its current balance. A till that cannot print returns it as a PDF. */
+  giftCard: reads('manager')
+    .input(z.strictObject({ code: id }))
+    .output(z.looseObject({ base64: z.string().optional() }))
+    .errors(refusing('NOT_FOUND', 'GIFT_TOO_LOW')),
   /** Opens the drawer without a sale, after recording the request in the audit trail. */
   openDrawer: writes('cashier')
     .input(z.strictObject({ operationId: id, reason: z.string().trim().min(1).max(300) }))

@@ -29,6 +29,9 @@ export const venueActions = {
   'gift-issued': z.object({ amountMinor: number, currency: text }),
   /** `amountMinor` is the amount deducted from the card. */
   'gift-cancelled': z.object({ amountMinor: number, currency: text }),
+  'gift-blocked': z.object({}),
+  /** `amountMinor` is the balance that moved to the code `to`. */
+  'gift-replaced': z.object({ to: text, amountMinor: number, currency: text }),
   'article-set': z.object(article.shape),
   'article-removed': named,
   'voucher-set': z.object(voucherSettings.shape),

@@ -267,7 +267,7 @@ export const voucher = aggregate(
   },
 )
 
-/** A gift card. Its balance is always `issuedMinor`, minus payments made with it, plus refunds to it. */
+/** A gift card. Its balance is always `issuedMinor`, minus payments, plus refunds, including those of any cards that it replaced. */
 export const gift = aggregate(
   'gift',
   ['code'],
@@ -281,7 +281,20 @@ export const gift = aggregate(
     state: z.enum(['unpaid', 'cancelled', 'other']).optional(),
     /** A card imported from another system can have an expiry time. */
     until: instant.optional(),
+    /** The card pays for nothing. It still receives refunds of its payments, which wait there for a replacement. */
+    isBlocked: z.boolean().optional(),
+    /** The code that took over this blocked card's balance, `issuedMinor` and later refunds. Never changes. */
+    replacedBy: id.optional(),
     brought: brought.optional(),
   }),
-  { kept: false, person: 'nobody', secrets: [], repeats: [], training: 'none', comesBack: 'alone' },
+  {
+    kept: false,
+    person: 'nobody',
+    secrets: [],
+    repeats: [],
+    training: 'none',
+    comesBack: 'alone',
+    version: formatVersions.entries,
+    downgrade: stored => (stored.isBlocked ? undefined : stored),
+  },
 )

@@ -2,6 +2,7 @@ import type { ApiKey } from '#shared/api/api-keys'
 import { type ApiOrder, paidWith, refundedWith } from '#shared/api/http/order'
 import { forOldDate } from '#shared/cancelling/called-off'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
+import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order, Payment, Refund } from '#shared/orders/order'
 import { dueBackMinor, isSomething, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
@@ -25,6 +26,7 @@ export async function shownOrder(
   const { state } = reader.replica
   const order = withEventsNow(state, stored)
   const tickets = keptLines(order)
+  const refunds = netRefunds(order)
   const all = [...order.lines, ...(order.cancelled ?? []).flatMap(({ lines }) => lines)]
   const isCancelled = (eventId: string) => state.inventories.get(eventId)?.event?.value.cancellation
   function isPostponed(eventId: string) {
@@ -40,17 +42,19 @@ export async function shownOrder(
     customerId: sells && order.isForGuest ? undefined : order.buyer,
     collectCode: sells ? collectCode(reader, order) : undefined,
     dueMinor: stateOf(order).owes ? restMinor(order) : 0,
-    returnedMinor: returnedMinor({ refunds: order.refunds.filter(({ status }) => status !== 'due') }),
+    returnedMinor: returnedMinor({ refunds: refunds.filter(({ status }) => status !== 'due') }),
     dueBackMinor: dueBackMinor(order),
     tickets,
     returnedTickets: all.filter(line => !tickets.includes(line)),
     cancelledEventIds: eventIds.filter(isCancelled),
     postponedEventIds: eventIds.filter(isPostponed),
-    payments: order.payments.map(payment => ({
-      ...withoutGiftCode(payment),
-      method: paidWith.safeParse(payment.method).data ?? 'other',
-    })),
-    refunds: order.refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
+    payments: order.payments
+      .filter(payment => !payment.isCreditTakenBack)
+      .map(payment => ({
+        ...withoutGiftCode(payment),
+        method: paidWith.safeParse(payment.method).data ?? 'other',
+      })),
+    refunds: refunds.filter(isSomething).map(refund => shownRefund(order, key, refund)),
   }
 }
 

@@ -4,6 +4,7 @@ import { donatedMinor } from '#shared/codes/goods'
 import { isListed } from '#shared/events/event'
 import { movesOf } from '#shared/moves/moved-tickets'
 import { depositedMinor, runsOutAt } from '#shared/orders/deposits'
+import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
 import { placeIn } from '../../data/replica'
@@ -52,7 +53,7 @@ export function fateOf(parts: Uses<'replica' | 'clock'>, order: Order) {
   const removed = order.cancelled?.flatMap(({ lines }) => lines) ?? []
   const all = [...order.lines, ...removed]
   const firsts = all.filter(line => all.find(({ eventId }) => eventId === line.eventId) === line)
-  const paid = order.refunds.filter(refund => refund.status !== 'due')
+  const paid = netRefunds(order).filter(refund => refund.status !== 'due')
   const givenBack = paid.filter(refund => !paysOtherDate(order, refund) && refund.method !== 'donation')
   return {
     reservedUntil: runsOutAt(order),

@@ -25,6 +25,13 @@ export const cancellingCapability = capability({
   },
   // An older till would not know that customers are entitled to a refund.
   routes: ({ cancelling, settings }): Routes<'cancelling'> => ({
-    cancelling: { ...cancelling, postpone: onceSwitchedOn(settings, cancelling.postpone) },
+    cancelling: {
+      ...cancelling,
+      postpone: onceSwitchedOn(settings, cancelling.postpone),
+      toGiftCard: (by, step) =>
+        (step.creditMinor
+          ? onceSwitchedOn(settings, cancelling.toGiftCard, 'entries')
+          : cancelling.toGiftCard)(by, step),
+    },
   }),
 })

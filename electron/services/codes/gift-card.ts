@@ -2,9 +2,10 @@ import type { keyspace } from '../../data/keyspace'
 
 export type StoredGift = ReturnType<typeof keyspace.gift.read>
 
-/** Whether a card was cancelled without ever being used. */
+/** Whether a card was cancelled without ever being used or blocked. */
 export const isBlank = (gift: StoredGift, currency: string): boolean =>
   gift.state === 'cancelled' &&
+  !gift.isBlocked &&
   gift.issuedMinor === 0 &&
   gift.balanceMinor === 0 &&
   gift.currency === currency

@@ -1,6 +1,7 @@
 import { capability, type Terminal } from '../../terminal/capability'
 import { isLocked } from '../../terminal/require-unlocked'
 import type { Routes } from '../../terminal/routes'
+import { onceSwitchedOn, type SettingsService } from '../settings'
 import { createCodes } from './service'
 import { isSignedIn } from './tickets/ticket-keys'
 
@@ -11,7 +12,7 @@ export { revokeTicketKey, ticketKeysOf } from './tickets/ticket-keys'
 
 export const codesCapability = capability({
   alsoIn: ['training'],
-  start: ({ connection, auditLog, replica }: Terminal) => ({
+  start: ({ connection, auditLog, replica }: Terminal & { settings: SettingsService }) => ({
     codes: createCodes({
       connection,
       auditLog,
@@ -19,5 +20,7 @@ export const codesCapability = capability({
       isLocked: (kind, code) => isLocked(replica.state, kind, code),
     }),
   }),
-  routes: ({ codes }): Routes<'codes'> => ({ codes }),
+  routes: ({ codes, settings }): Routes<'codes'> => ({
+    codes: { ...codes, blockGift: onceSwitchedOn(settings, codes.blockGift, 'entries') },
+  }),
 })

@@ -3,9 +3,10 @@ import type { VoucherSettings } from '#shared/codes/contract'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { Compare, Connection } from '../../cluster/etcd/model'
+import { put } from '../../cluster/etcd/txn'
 import { type Decoded, keyspace, prefixEnd } from '../../data/keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
-import { type EditOptions, editRecord, found } from '../../terminal/edit-record'
+import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 import { createArticles } from './articles'
 import { isReusable, type StoredGift } from './gift-card'
 import { type RecogniseOptions, recognise } from './recognise'
@@ -56,7 +57,8 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       const code = await storedCode(connection, keyspace.gift, typed)
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
-      return giftCard(code, keyspace.gift.read(kv))
+      const { replacedBy: _secret, ...gift } = keyspace.gift.read(kv)
+      return giftCard(code, gift)
     },
 
     async giftsOwed() {
@@ -88,6 +90,7 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       const cancelled = await editRecord(options, edit, stored => {
         const gift = found(stored, 'gift card', code)
         if (gift.state === 'cancelled') return { value: gift }
+        if (gift.replacedBy) throw new Refusal('EDITED_MEANWHILE', { what: code })
         if (gift.orderId) throw new Refusal('GIFT_IS_SOLD', { code })
         // The customer keeps any credit that refunds have added to the card.
         const amountMinor = Math.min(gift.balanceMinor, gift.issuedMinor)
@@ -99,6 +102,26 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
         return { value, action: 'gift-cancelled', detail: { amountMinor, currency: gift.currency } }
       })
       return giftCard(code, cancelled)
+    },
+
+    async blockGift(by, { operationId, code, moveTo: to }) {
+      const edit = { kind: keyspace.gift, key: keyspace.gift.key(code), by, what: code, operationId }
+      const blocked = await editRecord(options, edit, async (stored): Promise<RecordChange<StoredGift>> => {
+        const gift = found(stored, 'gift card', code)
+        const value = { ...gift, isBlocked: true }
+        if (!to) return gift.isBlocked ? { value } : { value, action: 'gift-blocked', detail: {} }
+        if (gift.replacedBy) throw new Refusal('EDITED_MEANWHILE', { what: code })
+        const { balanceMinor, issuedMinor, currency, orderId, state, until } = gift
+        const replacement = { balanceMinor, issuedMinor, currency, orderId, state, until }
+        return {
+          value: { ...value, balanceMinor: 0, issuedMinor: 0, replacedBy: to },
+          compare: await unused(connection, keyspace.gift, to),
+          also: [put(keyspace.gift.key(to), keyspace.gift.encode(replacement))],
+          action: 'gift-replaced',
+          detail: { to, amountMinor: balanceMinor, currency },
+        }
+      })
+      return giftCard(code, blocked)
     },
 
     async setVoucher(by, { operationId, code, seen, wanted }) {

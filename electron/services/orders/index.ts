@@ -14,6 +14,7 @@ export {
   strayTicketId,
 } from './entries'
 export { asFirstPaid } from './first-paid'
+export { currentGift, unspentCredit } from './gift-cards'
 export { type EventParty, manualTicketOrderIds, orderIdsOf, orderIdsToRefund } from './of-event'
 export { ordersWithOldCode } from './old-codes'
 export { type OrderIndexEntry, shopsOf } from './order-index'

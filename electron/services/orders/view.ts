@@ -1,8 +1,10 @@
+import { amountOf } from '#shared/drawers/figures'
 import { isListed } from '#shared/events/event'
 import { withEntries } from '#shared/orders/entries/index'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { owedBy } from '#shared/orders/payment-methods'
 import type { KeyValue } from '../../cluster/etcd/model'
 import { type Mirror, type MirrorOptions, mirror } from '../../cluster/etcd/watch'
 import { keyspace } from '../../data/keyspace'
@@ -13,6 +15,7 @@ import { calledOffIn } from './called-off'
 import { usedTickets } from './entries'
 import type { BuyerDirectory } from './find'
 import { asFirstPaid } from './first-paid'
+import { unspentCredit } from './gift-cards'
 import { readOrder } from './read'
 import { recordAt } from './trail'
 
@@ -50,6 +53,11 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
       ...(await calledOffIn({ connection, replica, clock }, order)),
       used: await usedTickets({ connection, replica, clock }, order),
       firstPayments: (await asFirstPaid(connection, order)).payments,
+      returnableCredit: (await unspentCredit(connection, order, 'returnable')).map(part => ({
+        method: owedBy(part),
+        amountMinor: part.amountMinor,
+      })),
+      automaticCreditMinor: amountOf(await unspentCredit(connection, order, 'automatic')),
       priceLists: priceListsOf(replica.state, order),
       over: overIn(replica.state, order, clock.now()),
       limits: { ...changeLimits(replica) },

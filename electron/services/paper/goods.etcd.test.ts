@@ -89,6 +89,17 @@ it('prints a separate refund receipt, with the seat, the amount and a signature 
   expect(textsOf(till)[3]).toMatch(/Refund receipt.*and deductions +−?-?€5\.00.*Refund +€35\.00.*signature/s)
 })
 
+it('prints the card that replaces a blocked gift card', async () => {
+  await using till = await startRaised()
+  const { page, printer } = till
+  await page.codes.issueGift({ ...step(), code: 'LOST', amountMinor: 80_00, currency: 'EUR' })
+  await page.codes.blockGift({ ...step(), code: 'LOST', moveTo: 'K7M4-92XP-AB3D' })
+  await page.paper.giftCard({ code: 'K7M4-92XP-AB3D' })
+  await printer.printed(1)
+  expect(textsOf(till)[0]).toMatch(/Gift card.*€80\.00.*No expiry date/s)
+  expect(printer.sheets[0]).toMatchObject({ code: 'K7M4-92XP-AB3D' })
+})
+
 it('prints the gift card that a customer accepts for a cancelled performance', async () => {
   await using till = await startRaised()
   const { page, printer } = till

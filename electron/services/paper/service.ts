@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { languageFor } from '#shared/base/venue-languages'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
@@ -9,10 +10,12 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { DrawerOutcome, PrinterView, PrintStatus } from '#shared/paper/contract'
 import { hasReceiptPrinter, hasTicketPrinter, type TillPrinters } from '#shared/paper/till-printers'
 import type { SessionUser } from '#shared/users/session-contract'
+import { keyspace } from '../../data/keyspace'
 import { Feed, settingOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { platform } from '../../platform/os'
 import type { PrintQueue } from '../../platform/os/model'
+import { found } from '../../terminal/edit-record'
 import type { PersistedValue } from '../../terminal/kept'
 import type { TerminalParts } from '../../terminal/uses'
 import { revokeTicketKey, ticketKeysOf } from '../codes'
@@ -22,8 +25,9 @@ import { type Bundle, printBundle } from './bundles'
 import { openTerminalKey } from './code/terminal-key'
 import { type Documents, documentsOf } from './documents'
 import { headedPaper } from './documents/drawer'
-import { giftsOf } from './documents/gift'
+import { balancePaper, giftsOf } from './documents/gift'
 import type { Signatures } from './documents/signatures'
+import { paperVenue } from './documents/venue'
 import { wasOut } from './drawer-job'
 import { createDrawerPapers, type DrawerDocuments, type DrawerSources } from './drawer-papers'
 import { loadCanvas } from './drawing/canvas'
@@ -43,7 +47,8 @@ import type { SystemPrinters } from './system/host'
 export interface PrintService
   extends Pick<Documents, 'pdf' | 'sheets' | 'codedTickets' | 'envelopesPdf'>,
     DrawerDocuments,
-    Service<'paper', 'printReceipt' | 'retry' | 'dismiss' | 'ticketKeys' | 'testTicket' | 'systemPrinters'>,
+    Service<'paper', 'printReceipt' | 'retry' | 'dismiss' | 'ticketKeys' | 'systemPrinters'>,
+    Service<'paper', 'testTicket' | 'giftCard'>,
     Service<'paper', 'openDrawer' | 'setPrinter' | 'revokeTicketKey' | 'renewTicketKey', SessionUser> {
   readonly desk: Feed<PrintStatus, PrintStatus>
   /**
@@ -153,6 +158,12 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
       .catch((error: unknown) =>
         log.error({ 'event.action': 'print-failed', err: error }, 'could not print a slip'),
       )
+  const printOrPdf = async (printable: Extract<Printable, { is: 'ticket' | 'gift' }>) => {
+    if (['none', 'needs-desktop'].includes(spool.printer().state))
+      return { base64: (await ticketsPdf([printable.paper])).toString('base64') }
+    printSlip(printable)
+    return {}
+  }
   const notPrinted = ({ orderId }: { orderId: string }, error: unknown) =>
     log.error({ 'event.action': 'print-failed', 'order.id': orderId, err: error }, 'could not print an order')
 
@@ -279,12 +290,13 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
       if (hasReceiptPrinter(settings.current) && !(tickets && isDeepStrictEqual(tickets, receipts)))
         printSlip(documents.testPage())
     },
-    async testTicket() {
-      const paper = documents.testTicket(instantOf(clock))
-      if (['none', 'needs-desktop'].includes(spool.printer().state))
-        return { base64: (await ticketsPdf([paper])).toString('base64') }
-      printSlip({ is: 'ticket', paper })
-      return {}
+    testTicket: () => printOrPdf({ is: 'ticket', paper: documents.testTicket(instantOf(clock)) }),
+    async giftCard({ code }) {
+      const gift = keyspace.gift.read(found(await connection.get(keyspace.gift.key(code)), 'gift card', code))
+      if (gift.isBlocked) throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor: 0, reason: 'blocked' })
+      const venue = paperVenue(replica.state)
+      const forCustomer = { ...venue, language: languageFor('tickets', venue.languages) }
+      return printOrPdf({ is: 'gift', paper: balancePaper(code, gift, forCustomer, instantOf(clock)) })
     },
     async openDrawer(by, { operationId, reason }) {
       requirePrinter(till => till?.printer !== undefined)

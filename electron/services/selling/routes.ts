@@ -78,6 +78,7 @@ export function sellingRoutes(
       deposit: (by, step) => settings.raiseFor(by, 'goods').then(() => selling.deposit(by, step)),
       changeReservation: onceSwitchedOn(settings, selling.changeReservation),
       splitReservation: onceSwitchedOn(settings, selling.splitReservation),
+      returnCredit: onceSwitchedOn(settings, selling.returnCredit, 'entries'),
       setNote: onceSwitchedOn(settings, selling.setNote),
       async find(asked) {
         const found = await orders.find(asked)

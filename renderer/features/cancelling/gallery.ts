@@ -122,7 +122,24 @@ export const states: Record<string, GalleryState> = {
   'cancelling/window': {
     path: '/orders/:order',
     change: moneyDue,
-    shows: ({ ordersText }) => ordersText.acts['gift-card'],
+    shows: ({ ordersText }) => ordersText.actHints['gift-card'],
+  },
+  'cancelling/gift-card': {
+    path: '/orders/:order',
+    change(recording) {
+      moneyDue(recording)
+      recording.answers['orders.view'].value.automaticCreditMinor = 50_00
+    },
+    keys: ['Alt+g'],
+    shows: ({ ordersText }) => ordersText.credit.includes(50_00, 'EUR'),
+  },
+  'cancelling/return-credit': {
+    path: '/orders/:order',
+    change({ answers }) {
+      answers['orders.view'].value.returnableCredit = [{ method: 'card', amountMinor: 25_00 }]
+    },
+    keys: ['Alt+i'],
+    shows: ({ ordersText }) => ordersText.credit.becomesDue,
   },
   'cancelling/other-date': {
     path: '/orders/:order',

@@ -9,6 +9,15 @@ const articles = [
   { articleId: 'cloakroom', name: 'Garderobe', priceMinor: 2_00, currency: 'EUR' },
 ]
 
+const blocked = {
+  code: 'AFXE-H3WH-ETFK',
+  balanceMinor: 80_00,
+  issuedMinor: 100_00,
+  currency: 'EUR',
+  isBlocked: true,
+}
+const replaced = { code: 'C4RT-77MN-XW2P', balanceMinor: 0, issuedMinor: 0, replacedBy: 'K7M4-92XP-AB3D' }
+
 const selling =
   (goods: { isRaised: boolean; articles: typeof articles }) =>
   ({ answers }: Recording) =>
@@ -41,6 +50,11 @@ export const states: Record<string, GalleryState> = {
   },
   'vouchers/full': { path: '/manage/vouchers', shows: () => 'CLUB26' },
   'gift-cards/full': { path: '/manage/gifts', shows: ({ format }) => format.formatMoney(50_00, 'EUR') },
+  'gift-cards/blocked': {
+    path: '/manage/gifts',
+    answers: { 'codes.gifts': { gifts: [blocked, { ...blocked, ...replaced }], more: false } },
+    shows: ({ codesText }) => codesText.blocking.replaced,
+  },
   'gift-cards/empty': {
     path: '/manage/gifts',
     answers: { 'codes.gifts': { gifts: [], more: false } },

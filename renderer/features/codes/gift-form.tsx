@@ -42,6 +42,7 @@ export function GiftForm({ currency, onDone }: { currency: string; onDone(): voi
       return gift
     },
   })
+  const amountMinor = typedMinor(field('amount').value.trim(), currency)
 
   return (
     <Card title={text.newTitle}>
@@ -55,19 +56,19 @@ export function GiftForm({ currency, onDone }: { currency: string; onDone(): voi
           </Callout>
         )}
         <Button type="submit" kind="primary" busy={action.busy}>
-          {text.issue}
+          {amountMinor ? text.issueFor(formatMoney(amountMinor, currency)) : text.issue}
         </Button>
       </form>
     </Card>
   )
 }
 
-function problemsOf({ code, amount }: GiftCardDraft, currency: string): Partial<Record<string, string>> {
-  const { problems } = codesText
-  const trimmed = code.trim()
-  return {
-    ...(trimmed === '' && { code: problems.missing }),
-    ...(trimmed !== '' && !id.safeParse(trimmed).success && { code: problems.code }),
-    ...(!typedMinor(amount.trim(), currency) && { amount: problems.amount }),
-  }
+export function codeProblems(code: string): { code?: string } {
+  if (id.safeParse(code.trim()).success) return {}
+  return { code: codesText.problems[code.trim() === '' ? 'missing' : 'code'] }
 }
+
+const problemsOf = ({ code, amount }: GiftCardDraft, currency: string) => ({
+  ...codeProblems(code),
+  ...(!typedMinor(amount.trim(), currency) && { amount: codesText.problems.amount }),
+})

@@ -1,8 +1,9 @@
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import type { GiftCard } from '#shared/codes/contract'
 import { hasEnded } from '#shared/codes/gift-end'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
+import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
 import { fullMoment } from '../../ui/dates'
 import { Money } from '../../ui/money'
@@ -12,6 +13,7 @@ import { formatMoney, listOf } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { useLatest } from '../../ui/use-latest'
 import { useVenueCurrency } from '../settings/parts/use-venue-currency'
+import { BlockForm } from './block-form'
 import { GiftForm } from './gift-form'
 import { GiftUndoing } from './gift-undoing'
 import { GoodsFormatNotice } from './goods-format-notice'
@@ -31,6 +33,7 @@ const askOwed = () => terminal.codes.giftsOwed({})
 /** Lists the gift cards and their balances, with a form to issue a new one. */
 export function GiftsPage() {
   const { list, state, startsWith, find, showMore, reload: reloadList } = useCodeList<GiftCard>(askGifts)
+  const [chosen, setChosen] = useState<GiftCard>()
   const currency = useVenueCurrency()
   const { answer: owed, run: readOwed } = useLatest(askOwed)
   useEffect(() => void readOwed(), [readOwed])
@@ -58,10 +61,14 @@ export function GiftsPage() {
                   id: 'code',
                   title: text.columns.code,
                   cell: gift => (
-                    <div className="flex flex-wrap items-center justify-between gap-x-3 py-1">
-                      <span className="whitespace-nowrap font-mono">{gift.code}</span>
+                    <div className="flex flex-wrap items-center justify-between gap-x-5 py-1">
+                      <span className="grow whitespace-nowrap font-mono">{gift.code}</span>
+                      {gift.isBlocked && <Tag>{codesText.blocking.tag}</Tag>}
                       {gift.until && <Tag>{text.until(fullMoment(gift.until, timeZoneNow()))}</Tag>}
                       <GiftUndoing gift={gift} onDone={reload} />
+                      <Button kind="quiet" size="small" className="-mx-2.5" onClick={() => setChosen(gift)}>
+                        {codesText.blocking[gift.replacedBy ? 'show' : gift.isBlocked ? 'replace' : 'block']}
+                      </Button>
                       <LockedTag kind="gift" code={gift.code} />
                     </div>
                   ),
@@ -70,8 +77,10 @@ export function GiftsPage() {
                   id: 'left',
                   title: text.columns.left,
                   align: 'end',
-                  cell: ({ balanceMinor, currency, state: stands, until }) =>
-                    balanceMinor === 0 && hasEnded({ until }, Date.now()) ? (
+                  cell: ({ balanceMinor, currency, state: stands, until, replacedBy }) =>
+                    replacedBy ? (
+                      <Tag>{codesText.blocking.replaced}</Tag>
+                    ) : balanceMinor === 0 && hasEnded({ until }, Date.now()) ? (
                       <Tag>{text.ended}</Tag>
                     ) : balanceMinor === 0 ? (
                       <Tag>{stands === 'unpaid' || stands === 'cancelled' ? text[stands] : text.usedUp}</Tag>
@@ -96,7 +105,16 @@ export function GiftsPage() {
             />
           )}
         </ListCard>
-        <GiftForm key={currency} currency={currency} onDone={() => void reload()} />
+        {chosen ? (
+          <BlockForm
+            key={JSON.stringify(chosen)}
+            gift={chosen}
+            onDone={reload}
+            onLeave={() => setChosen(undefined)}
+          />
+        ) : (
+          <GiftForm key={currency} currency={currency} onDone={() => void reload()} />
+        )}
       </div>
     </Page>
   )

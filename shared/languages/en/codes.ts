@@ -74,6 +74,7 @@ export const codesText = {
     newTitle: 'Issue a gift card',
     amount: 'Amount',
     issue: 'Issue the card',
+    issueFor: (amount: string) => `Issue a card for ${amount}`,
     issued: (code: string, amount: string) => `${code} now has ${amount} on it.`,
     issuedHint: 'No payment was recorded for this card.',
     until: (when: string) => `until ${when}`,
@@ -87,6 +88,27 @@ export const codesText = {
     cancel: 'Cancel…',
     reallyCancel: 'Cancel the card',
     keep: 'Keep',
+  },
+
+  blocking: {
+    block: 'Block…',
+    replace: 'Replace…',
+    show: 'Show new card',
+    tag: 'blocked',
+    replaced: 'replaced',
+    title: (code: string) => `Gift card ${code}`,
+    intro:
+      'Block a lost or stolen card so that nobody can pay with it. Its balance can move to the new code below.',
+    isBlocked:
+      'This card is blocked. Its balance and any later refunds are kept until you move them to a new code.',
+    ask: (code: string) => `Block ${code} permanently?`,
+    yes: 'Block the card',
+    move: (amount: string) => `Move ${amount} to the new code`,
+    onlyBlock: 'Block without a new card',
+    moved: (code: string) => `The balance and any later refunds now go to ${code}.`,
+    print: 'Print the new card',
+    close: 'Close',
+    needsFormatVersion: 'Tills on an older version would still accept a blocked card.',
   },
 
   needsFormatVersion:

@@ -47,8 +47,8 @@ export class OrderBook {
   }
 
   /** Books a payment once it has been taken. A charge that bought nothing becomes due under the payment's id. */
-  receive(when: Occasion, { paymentId, status, amountMinor }: Payment): void {
-    if (status === 'pending' || status === 'declined' || amountMinor === 0) return
+  receive(when: Occasion, { paymentId, status, amountMinor, isCreditTakenBack }: Payment): void {
+    if (status === 'pending' || status === 'declined' || amountMinor === 0 || isCreditTakenBack) return
     const whole = [{ paidMinor: amountMinor }, { [paymentId]: amountMinor }] as const
     if (!(paymentId in this.balances.received)) this.move(when, {}, 'payer', 'credit', ...whole)
     if (status !== 'captured' && !this.hasRefund(paymentId))
@@ -193,6 +193,11 @@ export class OrderBook {
     paymentIds = this.paymentIds,
   ): void {
     if (amounts.paidMinor === 0) return
+    if (refund.reopens) {
+      const funding = { [refund.reopens.paymentId]: amounts.paidMinor }
+      this.move(when, { refund: refund.refundId }, 'refunded', 'due', amounts, funding)
+      return
+    }
     const { refundable, credit } = this.balances
     const ifSameMethod =
       (limit: Limit): Limit =>

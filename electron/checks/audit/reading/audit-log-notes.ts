@@ -134,8 +134,13 @@ export const auditLogNotes: NamedNote[] = [
 
   noteOf(
     keyspace.gift,
-    ({ parts: [code = ''], value: { balanceMinor, issuedMinor, orderId } }, { facts }) => {
-      facts.gifts.set(code, { balanceMinor, issuedMinor, soldIn: orderId && keyspace.order.key(orderId) })
+    ({ parts: [code = ''], value: { balanceMinor, issuedMinor, orderId, replacedBy } }, { facts }) => {
+      facts.gifts.set(code, {
+        balanceMinor,
+        issuedMinor,
+        soldIn: orderId && keyspace.order.key(orderId),
+        replacedBy,
+      })
     },
   ),
 ]

@@ -201,7 +201,15 @@ export interface Facts {
   papers: Map<string, string>
   /** Keyed by code. */
   vouchers: Map<string, { uses: number; maxUses: number | undefined }>
-  gifts: Map<string, { balanceMinor: number; issuedMinor: number; soldIn: string | undefined }>
+  gifts: Map<
+    string,
+    {
+      balanceMinor: number
+      issuedMinor: number
+      soldIn?: string | undefined
+      replacedBy?: string | undefined
+    }
+  >
   /** The gift cards that were sold in paid orders and not refunded. */
   giftsSold: { key: string; code: string; priceMinor: number }[]
   drawers: DrawerFacts

@@ -134,7 +134,11 @@ function orderOf({ key, value, createRevision }: DecodedRecord<StoredOrder>, boo
       operationId,
     })),
     operations: value.operations,
-    receipts: [...receiptsOf(value.payments), ...receiptsOf(value.refunds)],
+    receipts: [
+      ...receiptsOf(value.payments.filter(payment => !payment.isCreditTakenBack)),
+      // Credit that moves from one gift card to another has a single receipt.
+      ...receiptsOf([...value.refunds, ...value.payments.filter(payment => payment.isCreditTakenBack)]),
+    ],
     invoice: value.invoice?.number,
     vouchers: vouchersOf(value),
     giftPayments: giftPaymentsOf(value),

@@ -36,12 +36,20 @@ const voucherUses: AuditRule<Facts> = {
   },
 }
 
+/** The code of the card that holds this card's money. The count guards against a corrupt, circular chain. */
+function latestCode(gifts: Facts['gifts'], code: string): string {
+  let latest = code
+  for (let left = gifts.size; left > 0 && gifts.get(latest)?.replacedBy; left--)
+    latest = gifts.get(latest)?.replacedBy ?? latest
+  return latest
+}
+
 const giftBalance: AuditRule<Facts> = {
   name: 'gift-balance',
   *findings({ orders, gifts }) {
     const taken = new Map<string, CodeRedemptions>()
     for (const { key, giftPayments } of orders.values())
-      for (const { code, amountMinor } of giftPayments) take(taken, code, key, amountMinor)
+      for (const { code, amountMinor } of giftPayments) take(taken, latestCode(gifts, code), key, amountMinor)
     for (const [code, { keys }] of taken)
       if (!gifts.has(code))
         yield { keys: [keyspace.gift.key(code), ...keys], detail: coded.finding.notThere() }
@@ -60,7 +68,8 @@ const giftSold: AuditRule<Facts> = {
   name: 'gift-sold',
   *findings({ gifts, giftsSold }) {
     const paidFor = new Set<string>()
-    for (const { key, code, priceMinor } of giftsSold) {
+    for (const { key, priceMinor, ...sold } of giftsSold) {
+      const code = latestCode(gifts, sold.code)
       const { soldIn, issuedMinor = 0 } = gifts.get(code) ?? {}
       if (soldIn !== key || issuedMinor !== priceMinor || paidFor.has(code))
         yield {

@@ -71,10 +71,12 @@ const orderEntries: AuditRule<DecodedRecord<Order>> = {
     }
     const charges = (...statuses: string[]) => sum(payments.filter(({ status }) => statuses.includes(status)))
     const dueMinor = sum(refunds.filter(({ status }) => status === 'due'))
+    // Credit that is taken back from a gift card is not new money. It reverses part of a refund.
+    const takenBackMinor = sum(payments.filter(payment => payment.isCreditTakenBack))
     for (const [account, recordedMinor] of [
-      ['payer', -charges('captured', 'refund-due', 'refunded')],
+      ['payer', takenBackMinor - charges('captured', 'refund-due', 'refunded')],
       ['due', charges('refund-due') + dueMinor],
-      ['refunded', charges('refunded') + sum(refunds) - dueMinor],
+      ['refunded', charges('refunded') + sum(refunds) - dueMinor - takenBackMinor],
     ] as const) {
       const balanceMinor = balances.get(account) ?? 0
       if (balanceMinor !== recordedMinor)

@@ -22,12 +22,21 @@ export const depositRows = (order: Order, momentOf: MomentOf): DepositRow[] =>
     ...occasionOf(order, done, momentOf),
     held_minor: heldMinor,
     due_minor: dueMinor,
-    cancelled_event: order.goods ? undefined : cancelledEventOf(order),
+    cancelled_event: order.goods ? undefined : (cancelledEventOf(order) ?? reopenedEventOf(order)),
   }))
 
 /** The performance whose cancellation released all or part of a reservation. */
 const cancelledEventOf = ({ steps = [], lines, cancelled = [] }: Order): string | undefined =>
   (steps.some(({ action }) => action === 'reservation-cancelled') ? lines : cancelled)[0]?.eventId
+
+/** The performance whose refunds were taken back from a gift card, if there is exactly one. */
+function reopenedEventOf({ refunds }: Order): string | undefined {
+  const first = refunds.filter(({ operationId }) =>
+    refunds.some(({ reopens }) => reopens?.owedIn === operationId),
+  )
+  const [eventId, another] = new Set(first.flatMap(({ lines }) => lines.map(line => line.eventId)))
+  return another ? undefined : eventId
+}
 
 const debtsForGoods = (order: Order) => goodsDebtsOf(order).map(debt => ({ ...debt, heldMinor: 0 }))
 

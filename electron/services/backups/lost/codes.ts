@@ -4,15 +4,16 @@ import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { sum } from '#shared/orders/worth'
 import type { Compare, Connection, KeyValue, Op } from '../../../cluster/etcd/model'
-import { readKeys } from '../../../cluster/etcd/read-keys'
 import { put, unchanged } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { codeKeysOf } from '../../../data/replica'
 import { isBlank, type StoredGift } from '../../codes'
+import { currentGift } from '../../orders'
 import { obstacle } from './obstacle'
 import type { OrderStates } from './records'
 
 const { gift, voucher } = keyspace
+const absent = { modRevision: 0, createRevision: 0, version: 0, leaseId: undefined }
 
 /**
  * Reapplies the effects of a lost sale, or of lost steps, to the current gift cards and vouchers.
@@ -20,17 +21,20 @@ const { gift, voucher } = keyspace
  */
 export async function codesAgain(connection: Connection, states: OrderStates) {
   const keys = [...new Set([states.before ?? [], states.after].flat().flatMap(codeKeysOf))]
-  const found = await readKeys(connection, keys)
-  const compare: Compare[] = []
-  const success: Op[] = []
-  for (const key of keys) {
-    const kv = found.get(key)
-    const [code = ''] = gift.parts(key) ?? voucher.parts(key) ?? []
-    const text = (gift.parts(key) ? giftAfter : voucherAfter)(code, kv, states)
-    if (text === undefined) continue
-    compare.push(unchanged(key, kv?.modRevision ?? 0))
-    success.push(put(key, text))
+  // Several codes lead to the same card if one has replaced another.
+  const changed = new Map<string, KeyValue>()
+  for (const named of keys) {
+    const [code = ''] = gift.parts(named) ?? voucher.parts(named) ?? []
+    const isGift = gift.parts(named) !== undefined
+    const { key, kv } = isGift
+      ? await currentGift(connection, code)
+      : { key: named, kv: await connection.get(named) }
+    const now = changed.get(key) ?? kv
+    const value = (isGift ? giftAfter : voucherAfter)(code, now, states)
+    if (value !== undefined) changed.set(key, { ...(now ?? absent), key, value })
   }
+  const compare: Compare[] = [...changed].map(([key, { modRevision }]) => unchanged(key, modRevision))
+  const success: Op[] = [...changed].map(([key, { value }]) => put(key, value))
   return { compare, success }
 }
 

@@ -71,7 +71,7 @@ export interface BillDocument {
 export function receiptPaper(order: Order, venue: DocumentVenue, isMoved = false): BillDocument {
   const { text, stateWords, shortDate, timeOfDay } = wordingOf(venue)
   const deposit = stateOf(order).owes
-    ? order.payments.findLast(payment => payment.isDeposit && payment.receipt)
+    ? order.payments.findLast(payment => payment.isDeposit && !payment.isCreditTakenBack && payment.receipt)
     : undefined
   const name = nameOn(order)
   const at = deposit?.at ?? order.settledAt ?? order.startedAt
@@ -351,7 +351,9 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
       ...visit
         .filter(payment => handedMinor(payment) > 0)
         .map(payment => ({
-          name: payment.isDeposit ? text.deposit(paymentName(payment, venue)) : paymentName(payment, venue),
+          name: payment.isDeposit
+            ? text[payment.isCreditTakenBack ? 'creditTaken' : 'deposit'](paymentName(payment, venue))
+            : paymentName(payment, venue),
           amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
         })),
       ...(changeOf(visit) > 0 ? [{ name: text.change, amount: money(changeOf(visit)) }] : []),

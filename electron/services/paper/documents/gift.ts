@@ -1,6 +1,7 @@
 import { keptGoods } from '#shared/codes/goods'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
+import type { StoredGift } from '../../codes'
 import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
 
@@ -12,6 +13,7 @@ export interface GiftCardDocument {
   amount: string
   /** The redemption code, for scanning or typing. */
   code: string
+  /** A card that is printed without its order shows its expiry date here. */
   orderNumber: string
   issued: string
   note: string
@@ -30,6 +32,27 @@ export const creditsOf = (order: Order, among = order.refunds): number[] =>
   among.flatMap(refund => (refund.newGiftMinor ? [-1 - order.refunds.indexOf(refund)] : []))
 
 export const allGiftsOf = (order: Order): number[] => [...giftsOf(order), ...creditsOf(order)]
+
+/** A card with its current balance, such as the replacement for a blocked card. */
+export function balancePaper(
+  code: string,
+  gift: StoredGift,
+  venue: DocumentVenue,
+  now: string,
+): GiftCardDocument {
+  const { text, methodWords, formatMoney, shortDate } = wordingOf(venue)
+  // `until` is the first instant at which the card is no longer valid.
+  const lastValid = gift.until && new Date(Date.parse(gift.until) - 1).toISOString()
+  return {
+    venue,
+    title: methodWords.gift,
+    amount: formatMoney(gift.balanceMinor, gift.currency),
+    code,
+    orderNumber: lastValid ? text.validUntil(shortDate(lastValid)) : text.noExpiry,
+    issued: `${text.issued} ${shortDate(now)}`,
+    note: text.giftNote,
+  }
+}
 
 /** @param position one of `allGiftsOf(order)` */
 export function giftPaper(order: Order, position: number, venue: DocumentVenue): GiftCardDocument {

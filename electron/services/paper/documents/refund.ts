@@ -65,8 +65,9 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
     const name = tax && text.includes(named(tax.name), tax.basisPoints)
     if (name) taxes.set(name, (taxes.get(name) ?? 0) - taxMinor)
   }
+  const creditMinor = amountOf(refunds.filter(refund => refund.reopens))
   const deductions = [
-    { name: text.notRefunded, minor: listedMinor + amountOf(fees) - backMinor },
+    { name: text.notRefunded, minor: listedMinor + amountOf(fees) + creditMinor - backMinor },
     { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
     ...due.map(refund => ({ name: text.stillDue(methodWords[refund.method]), minor: refund.amountMinor })),
   ]
@@ -87,6 +88,7 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
     billTo: name ? [name] : [],
     sums: [
       ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
+      ...(creditMinor > 0 ? [{ name: text.creditTaken(methodWords.gift), amount: money(creditMinor) }] : []),
       ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
       // The tax applies only to the tickets. Donations are not taxed.
       ...(isDonated ? [{ name: text.refundTotal, amount }, ...included] : []),

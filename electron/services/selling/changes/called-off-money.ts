@@ -1,28 +1,40 @@
 import { canPayAgain, dueCalledOff } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import { amountOf } from '#shared/drawers/figures'
+import { owedIn } from '#shared/orders/gift-credit'
 import type { Order, Refund } from '#shared/orders/order'
 import { dueFromThirdParty, isThirdParty } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
+import type { Connection } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import type { Seller } from '../seller'
+import { withCreditDue } from './gift-credit'
 import { asPaid } from './refunds'
 import type { Other, PlanStep, StepNumbers, StepPlan } from './step-plan'
 
 /* Other ways to settle the refunds for a cancelled or postponed performance. None of them touches a drawer. */
 
+export interface NewGiftCard {
+  code: string
+  creditMinor?: number | undefined
+}
+
 /** @throws Refusal `EDITED_MEANWHILE` if nothing is due any more, `CODE_TAKEN` */
 export const toGiftCardPlan =
-  (by: Seller, { code }: { code: string }): PlanStep =>
-  (order, numbers) => ({
-    ...ontoNewCard(by, order, numbers, {
-      code,
-      due: requireSome(order, dueCalledOff(order)),
-      spendsMinor: 0,
-    }),
-    isOtherWay: dueFromThirdParty(order).length > 0,
-  })
+  (connection: Connection, by: Seller, { code, creditMinor }: NewGiftCard): PlanStep =>
+  async (before, numbers) => {
+    const { order, others } = creditMinor
+      ? await withCreditDue(connection, by, before, numbers, { kind: 'automatic', amountMinor: creditMinor })
+      : { order: before, others: [] }
+    const due = requireSome(order, dueCalledOff(order))
+    const paid = ontoNewCard(by, order, numbers, { code, due, spendsMinor: 0 })
+    return {
+      ...paid,
+      others: [...others, ...(paid.others ?? [])],
+      isOtherWay: dueFromThirdParty(before).length > 0,
+    }
+  }
 
 export interface Rebooking {
   /** The step that cancelled the tickets. */
@@ -70,7 +82,7 @@ export const paidByBankPlan =
     const due = requireSome(
       order,
       dueCalledOff(order).filter(
-        refund => lostIn.includes(refund.operationId) && refund.method !== 'cash' && !isThirdParty(refund),
+        refund => lostIn.includes(owedIn(refund)) && refund.method !== 'cash' && !isThirdParty(refund),
       ),
     )
     const paid = paying(order, due, refund => asPaid(refund, by, numbers, { method: 'transfer', reference }))
@@ -83,7 +95,7 @@ export const paidByAgencyPlan =
   (order, numbers) => {
     const due = requireSome(
       order,
-      dueFromThirdParty(order).filter(refund => lostIn.includes(refund.operationId)),
+      dueFromThirdParty(order).filter(refund => lostIn.includes(owedIn(refund))),
     )
     return { ...paying(order, due, refund => asPaid(refund, by, numbers)), isUnattended: true }
   }

@@ -1,36 +1,51 @@
 import { hasEnded } from '#shared/codes/gift-end'
 import { Refusal } from '#shared/contract/refusals'
+import { sum } from '#shared/orders/worth'
 import type { Connection } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import type { StoredGift } from '../../codes'
+import { currentGift } from '../../orders'
 import type { Other } from './step-plan'
 import type { CollectionTender } from './tenders'
+
+interface GiftMovement {
+  code: string
+  /** Negative for spending. */
+  byMinor: number
+  /** A refund to a card that did not pay for the order. */
+  isOtherCard?: boolean
+  isRefund?: boolean
+  /** The venue takes back credit from a refund, which a block does not prevent. */
+  isTakenBack?: boolean
+}
 
 /**
  * Builds the gift card balance changes for a step's transaction. Each card's revision is compared, so if two tills spend
  * the same balance, one wins and the other retries.
- * @param moved the code and amount of each movement in minor units, negative for spending. `isOtherCard` marks a refund
- * to a card that did not pay for the order
- * @throws Refusal `GIFT_TOO_LOW` if the card does not exist, has not been paid for, is in another currency, or has an
- * insufficient balance
+ * @throws Refusal `GIFT_TOO_LOW` if the card does not exist, is blocked, has not been paid for, is in another currency,
+ * or has an insufficient balance
  */
 export async function giftMoves(
   connection: Connection,
-  moved: readonly { code: string; byMinor: number; isOtherCard?: boolean; isRefund?: boolean }[],
+  moved: readonly GiftMovement[],
   currency: string,
 ): Promise<Other[]> {
-  const byCode = new Map<string, number>()
-  for (const { code, byMinor } of moved) byCode.set(code, (byCode.get(code) ?? 0) + byMinor)
-  return Promise.all(
-    [...byCode].map(async ([code, byMinor]): Promise<Other> => {
-      const key = keyspace.gift.key(code)
-      const kv = await connection.get(key)
+  const read = await Promise.all(
+    moved.map(async movement => ({ ...movement, ...(await currentGift(connection, movement.code)) })),
+  )
+  for (const { code, byMinor, isBlocked, isOtherCard, isTakenBack } of read)
+    if (isBlocked && (isOtherCard || (byMinor < 0 && !isTakenBack)))
+      throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor: 0, reason: 'blocked' })
+  return read
+    .filter(card => card === read.find(({ key }) => key === card.key))
+    .map(({ code, key, kv }): Other => {
+      const own = read.filter(movement => movement.key === key)
+      const byMinor = sum(own.map(movement => movement.byMinor))
       const gift = kv && keyspace.gift.edit(kv)
       const balanceMinor = gift?.currency === currency ? gift.balanceMinor : 0
       // A stranger may have the cancelled card, so credit it only with amounts that were paid from it.
-      const isStrangers =
-        balanceMinor === 0 && moved.some(movement => movement.code === code && movement.isOtherCard)
+      const isStrangers = balanceMinor === 0 && own.some(movement => movement.isOtherCard)
       const isUnusable =
         gift?.state === 'unpaid' || (gift?.state === 'cancelled' && (byMinor === 0 || isStrangers))
       if (!kv || !gift || gift.currency !== currency || isUnusable || balanceMinor + byMinor < 0)
@@ -46,8 +61,7 @@ export async function giftMoves(
       const after = {
         ...gift,
         ...(byMinor > 0 &&
-          (hasEnded(gift, Date.now()) ||
-            moved.some(movement => movement.code === code && movement.isRefund)) && {
+          (hasEnded(gift, Date.now()) || own.some(movement => movement.isRefund)) && {
             until: undefined,
           }),
         balanceMinor: balanceMinor + byMinor,
@@ -57,8 +71,7 @@ export async function giftMoves(
         modRevision: kv.modRevision,
         ops: [put(key, keyspace.gift.encode(after))],
       }
-    }),
-  )
+    })
 }
 
 function whyUnusable(gift: StoredGift | undefined, currency: string) {

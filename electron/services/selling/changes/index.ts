@@ -14,6 +14,7 @@ import type { Approved, Seller } from '../seller'
 import { askCardPlan } from './asked-cards'
 import {
   type BankPayment,
+  type NewGiftCard,
   paidByAgencyPlan,
   paidByBankPlan,
   paidByShopPlan,
@@ -29,6 +30,7 @@ import { changeReservationPlan } from './changed-reservations'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
 import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
+import { returnCreditPlan } from './gift-credit'
 import { cancelInvoicePlan } from './invoices'
 import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
@@ -59,7 +61,7 @@ export interface OrderChanges
    * sale needs no approval.
    */
   giveUp(by: Approved, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
-  toGiftCard(by: Approved, step: StepId & { code: string }): Promise<Order>
+  toGiftCard(by: Approved, step: StepId & NewGiftCard): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
   paidByBank(by: Approved, step: StepId & BankPayment): Promise<Order>
   paidByAgency(by: Approved, step: StepId & Pick<BankPayment, 'lostIn'>): Promise<Order>
@@ -133,7 +135,8 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
         step,
         giveUpPlan(connection, by, step),
       ),
-    toGiftCard: (by, step) => change('paid-back', by, step, toGiftCardPlan(by, step)),
+    toGiftCard: (by, step) => change('paid-back', by, step, toGiftCardPlan(connection, by, step)),
+    returnCredit: (by, step) => change('credit-returned', by, step, returnCreditPlan(connection, by, step)),
     beginRebooking: (by, step) => change('paid-back', by, step, rebookingPlan(by, step)),
     paidByAgency: (by, step) =>
       change('paid-back', by, step, paidByAgencyPlan(by, step), { isUnattended: true }),

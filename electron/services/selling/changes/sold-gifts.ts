@@ -6,6 +6,7 @@ import type { Connection, KeyValue } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { isReusable, type StoredGift, storedCode } from '../../codes'
+import { currentGift } from '../../orders'
 import type { Other } from './step-plan'
 
 /*
@@ -48,8 +49,7 @@ export function giftsChanged(
   const changed = keptGoods(before).filter(({ code }) => code !== undefined && (isPaidNow || !kept.has(code)))
   return Promise.all(
     changed.map(async ({ code = '', priceMinor }) => {
-      const key = keyspace.gift.key(code)
-      const kv = await connection.get(key)
+      const { key, kv } = await currentGift(connection, code)
       if (!kv || others.some(other => other.key === key))
         throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor: 0 })
       const gift = keyspace.gift.edit(kv)

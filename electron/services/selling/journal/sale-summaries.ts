@@ -26,6 +26,7 @@ export function summaryOfStep(before: Order, after: Order, action: string): Sale
       ({ refundId, status }) =>
         !before.refunds.some(old => old.refundId === refundId && old.status === status),
     )
+    .filter(({ reopens, status }) => !reopens || status !== 'due')
     .map(partOf)
   if (paid.length + back.length === 0) return undefined
   return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }

@@ -7,6 +7,7 @@ import type { FormName } from '../rules/acts'
 import { GiveUpForm, OtherDateForm } from './called-off-forms'
 import { CollectForm } from './collect-form'
 import { CorrectForm, TenderedForm } from './correction-forms'
+import { GiftCardForm, ReturnCreditForm } from './credit-forms'
 import { DepositForm } from './deposit-form'
 import { type ActFormProps, Form } from './form'
 import { MoneyBackForm, PaidBackForm } from './paid-back-form'
@@ -34,6 +35,8 @@ const forms: Record<FormName, [(props: ActFormProps) => React.ReactNode, ManualP
   settle: [SettleForm, collecting],
   'paid-back': [PaidBackForm, refunding],
   'money-back': [MoneyBackForm, calledOff],
+  'gift-card': [GiftCardForm, calledOff],
+  'return-credit': [ReturnCreditForm, 'counter/after-the-sale#return-gift-card-credit'],
   'other-date': [OtherDateForm, calledOff],
   'give-up': [GiveUpForm, calledOff],
   reprint: [ReprintForm, correcting],

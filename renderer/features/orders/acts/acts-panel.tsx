@@ -9,6 +9,7 @@ import { exchangeInForce } from '../../../sale/exchange/exchange-store'
 import { exchanging, useAsking, useExchange } from '../../../sale/page-till'
 import { asksPaperFirst, useDrawerQuestion } from '../../../stores/drawers'
 import { useIsLocked } from '../../../stores/missing'
+import { useIsEnabled } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { chordOf } from '../../../ui/chord'
 import { focusPlace } from '../../../ui/focus-place'
@@ -26,7 +27,7 @@ import { type ActName, actsOf, type FormName, type OrderAction, otherWayKey } fr
 import { ticketKey } from '../rules/ticket-key'
 import { ActForm } from './act-form'
 import { ActList, whyNotText } from './act-list'
-import { dueInCashMinor, dueInWords, giveGiftCard, leavesAtOnce, payBack } from './called-off-acts'
+import { dueInCashMinor, dueInWords, leavesAtOnce, newCardMinor, payBack } from './called-off-acts'
 import { type ActFormProps, Form } from './form'
 import { Overdrawn } from './refund-parts'
 import { StepCard } from './step-card'
@@ -63,7 +64,9 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
   /** The reason the last key press had no effect. */
   const [idleKey, setIdleKey] = useState<string>()
   const isLocked = useIsLocked('order', orderId)
-  const acts = isLocked ? [] : actsOf({ ...view, nowMs })
+  const automaticCreditMinor = useIsEnabled('entries') ? (view.automaticCreditMinor ?? 0) : 0
+  const offered = { ...view, automaticCreditMinor }
+  const acts = isLocked ? [] : actsOf({ ...offered, nowMs })
   const { tickets: chosen, goods: chosenGoods } = choice
   const meant = chosen.length > 0 ? chosen : keptLines(view.order)
   const step = steps.store()
@@ -137,7 +140,6 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
     if (movesSeats && spansSeason) setIdleKey(ordersText.dateByDate)
     else if (movesSeats) choosePlaces(meant)
     else if (name === 'more') choosePlaces([])
-    else if (name === 'gift-card') giveGiftCard(view.order)
     else if (name === 'money-back' && leavesAtOnce(view.order)) payBack(view.order)
     else setOpen(name)
   }
@@ -156,6 +158,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
     if (name === 'collect' && view.order.invoice) return ordersText.payInvoice
     if (name === 'exchange') return ordersText.exchangeThese(ordersText.tickets(meant.length))
     if (name === 'money-back') return `${ordersText.acts[name]}: ${dueInWords(view.order)}`
+    if (name === 'gift-card') return ordersText.credit.issue(newCardMinor(offered), view.order.currency)
     if (name === 'other-date' && unplaced(view.order).length > 0) return ordersText.giveAPlace
     if (name === 'give-up' && view.order.lines.length === 0) return ordersText.placeOrMoney
     return key === otherWayKey ? ordersText.payOtherWay : ordersText.acts[name]
@@ -163,7 +166,7 @@ export function ActsPanel({ view, choice }: { view: OrderView; choice: TicketSel
 
   const cashDueMinor = dueInCashMinor(view.order)
   const form = {
-    view,
+    view: offered,
     chosen,
     chosenGoods,
     busy: isBusy || isAskedForShift,

@@ -1,5 +1,6 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
+import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { isThirdParty, mustChooseRefund, owedBy, traitsOf } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
@@ -7,9 +8,8 @@ import { sum } from '#shared/orders/worth'
 import { drivesCards } from '../../../stores/card-terminal'
 import { inCash } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { drawGiftCode } from '../../../ui/draw-code'
 import { formatMoney } from '../../../ui/text'
-import { laterText, ordersText } from '../../../ui/text/later'
+import { ordersText } from '../../../ui/text/later'
 import { steps } from './steps'
 
 /* One-key actions for a customer whose performance was cancelled or postponed. */
@@ -55,10 +55,6 @@ export function payBack(order: Order): void {
   )
 }
 
-export function giveGiftCard(order: Order): void {
-  const code = drawGiftCode()
-  const did = laterText.cancellingText.window.gaveGift(amountOf(dueCalledOff(order)), order.currency)
-  void steps.run({ orderId: order.orderId, act: 'gift-card', did, next: code }, ids =>
-    terminal.cancelling.toGiftCard({ ...ids, code }),
-  )
-}
+/** The value of the new gift card that the customer can have instead. */
+export const newCardMinor = ({ order, automaticCreditMinor = 0 }: OrderView): number =>
+  amountOf(dueCalledOff(order)) + automaticCreditMinor

@@ -3,6 +3,7 @@ import { Link } from 'wouter'
 import { linesLost, unplaced } from '#shared/cancelling/called-off'
 import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { OrderView } from '#shared/orders/find-orders'
+import { netRefunds, owedIn } from '#shared/orders/gift-credit'
 import type { OrderStep } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { dueWay } from '#shared/orders/payment-methods'
@@ -54,8 +55,8 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
               {(rebookedIn.isGivenBack ? text.hadOtherDate : text.hasOtherDate)(rebookedIn.number)}
             </Link>
           ) : (
-            order.refunds
-              .filter(refund => refund.operationId === lostIn && refund.amountMinor > 0)
+            netRefunds(order)
+              .filter(refund => owedIn(refund) === lostIn && refund.amountMinor > 0)
               .map(refund => (
                 <p key={refund.refundId} className="text-ink text-title">
                   {refund.status === 'due'

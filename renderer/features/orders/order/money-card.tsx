@@ -102,7 +102,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
   const state = ordersText.paymentStatus[status]
   const change = (tenderedMinor ?? amountMinor) - amountMinor
   const details = [
-    payment.isDeposit && ordersText.deposit.name,
+    payment.isCreditTakenBack ? ordersText.credit.takenBack : payment.isDeposit && ordersText.deposit.name,
     change > 0 && ordersText.tendered(handedMinor(payment), change, currency),
     cardLastFour && ordersText.lastFour(cardLastFour),
     reference,

@@ -126,9 +126,13 @@ function detailsOf(
     ...(happening.change ? changeLines(happening.change, currency, when) : []),
     ...payments
       .filter(isSomething)
-      .map(({ amountMinor, method }) => detail.money(amountMinor, currency, method)),
+      .map(({ amountMinor, method, isCreditTakenBack }) =>
+        isCreditTakenBack
+          ? ordersText.credit.did(amountMinor, currency)
+          : detail.money(amountMinor, currency, method),
+      ),
     ...refunds
-      .filter(({ amountMinor }) => amountMinor > 0)
+      .filter(({ amountMinor, reopens, dueSince }) => amountMinor > 0 && !(reopens && dueSince))
       .map(refund =>
         refund.dueSince
           ? differenceMinor === undefined && formatMoney(refund.amountMinor, currency)

@@ -23,6 +23,7 @@ export type ActName =
   | 'paid-back'
   | 'money-back'
   | 'gift-card'
+  | 'return-credit'
   | 'other-date'
   | 'give-up'
   | 'reprint'
@@ -38,9 +39,7 @@ export type ActName =
 
 /** These actions involve choosing places, so they are performed at the counter. */
 type AtCounter = 'exchange' | 'seats' | 'more'
-/** This action has no form; its shortcut runs it directly. */
-type AtOnce = 'gift-card'
-export type FormName = Exclude<ActName, AtCounter | AtOnce>
+export type FormName = Exclude<ActName, AtCounter>
 
 /** Why this user cannot perform an action now, even though it applies to this kind of order. */
 export type WhyNot =
@@ -70,6 +69,7 @@ const keys: Record<ActName, ActKey> = {
   'paid-back': 'Alt+B',
   'money-back': 'Alt+B',
   'gift-card': 'Alt+G',
+  'return-credit': 'Alt+I',
   'other-date': 'Alt+O',
   'give-up': 'Alt+L',
   exchange: 'Alt+X',
@@ -114,20 +114,37 @@ export function actsOf({
   postponed,
   over,
   firstPayments = order.payments,
+  returnableCredit = [],
+  automaticCreditMinor = 0,
   nowMs,
-}: Pick<OrderView, 'order' | 'limits' | 'losses' | 'postponed' | 'over' | 'firstPayments'> & {
+}: Pick<
+  OrderView,
+  | 'order'
+  | 'limits'
+  | 'losses'
+  | 'postponed'
+  | 'over'
+  | 'firstPayments'
+  | 'returnableCredit'
+  | 'automaticCreditMinor'
+> & {
   nowMs: number
 }): OrderAction[] {
   const isOwed = dueCalledOff(order).length > 0
   const calledOff = [
     isOwed && ('money-back' as const),
     losses?.some(loss => loss.mayRebook) === true && ('other-date' as const),
-    isOwed && dueFromThirdParty(order).length === 0 && ('gift-card' as const),
+    (isOwed || automaticCreditMinor > 0) && dueFromThirdParty(order).length === 0 && ('gift-card' as const),
     postponed?.some(({ lines }) => lines.length > 0) === true && ('give-up' as const),
   ].filter(name => name !== false)
-  return [...calledOff, ...namesFor(order, firstPayments)].map(name => {
+  const credit =
+    returnableCredit.length > 0 && allows(order, 'credit-returned') ? (['return-credit'] as const) : []
+  return [...calledOff, ...credit, ...namesFor(order, firstPayments)].map(name => {
     const whyNot: WhyNot | undefined =
       name === 'swap' && isAllOver({ order, over }) ? { why: 'over' } : whyNow(name, order, limits, nowMs)
+    // An unpaid invoice has its own use for this action's key, but cannot be extended.
+    if (name === 'return-credit' && order.invoice && order.status === 'reserved')
+      return { name, key: keys.extend }
     return { name, key: isOwed && name === 'paid-back' ? otherWayKey : keys[name], ...(whyNot && { whyNot }) }
   })
 }

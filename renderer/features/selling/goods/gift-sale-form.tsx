@@ -90,6 +90,7 @@ async function freeCode(code: string): Promise<string> {
     if (!isRefusal(failure, 'NOT_FOUND')) throw failure
   })
   const isInBasket = useTill.getState().goods.some(item => joined(item.code ?? '') === joined(code))
-  if (isInBasket || (known && known.state !== 'cancelled')) throw new Refusal('CODE_TAKEN', { code })
+  if (isInBasket || (known && (known.state !== 'cancelled' || known.isBlocked)))
+    throw new Refusal('CODE_TAKEN', { code })
   return known?.code ?? code
 }

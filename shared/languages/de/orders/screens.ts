@@ -213,6 +213,7 @@ export const ordersText: Catalogue['ordersText'] = {
     void: 'Storniert',
     refund: 'Erstattet',
     'paid-back': 'Ausgezahlt',
+    'credit-returned': 'Guthaben zurückgebucht',
     exchange: 'Umgetauscht',
     'card-asked': 'Kartenzahlung der Differenz begonnen',
     'card-not-charged': 'Karte nicht belastet: nichts umgetauscht',

@@ -10,6 +10,7 @@ const unusable = {
   'other-event': 'gilt nur für andere Veranstaltungen',
   unpaid: 'ist noch nicht bezahlt',
   cancelled: 'wurde storniert',
+  blocked: 'ist gesperrt',
   'other-currency': 'hat eine andere Währung',
 }
 

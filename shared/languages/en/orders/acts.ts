@@ -26,6 +26,7 @@ export const actsText = {
     'money-back': 'Pay refund',
     'other-date': 'Another date',
     'gift-card': 'Refund to a gift card',
+    'return-credit': 'Return gift card credit',
     'give-up': 'Cannot attend the new date',
     collect: 'Take payment and hand over',
     part: 'Collect some now',
@@ -48,6 +49,18 @@ export const actsText = {
     release: 'Release',
     'cancel-invoice': 'Cancel the invoice',
   },
+  credit: {
+    issue: (minor: number, currency: string) => `Issue a gift card for ${formatMoney(minor, currency)}`,
+    insteadOfMoney: 'The customer gets a new gift card instead of money.',
+    includes: (minor: number, currency: string) =>
+      `It includes ${formatMoney(minor, currency)} from the gift card that paid for this order, which loses that credit.`,
+    becomesDue: 'The unspent credit leaves the gift card, and becomes a refund due:',
+    takeBack: (minor: number, currency: string) => `Take back ${formatMoney(minor, currency)}`,
+    did: (minor: number, currency: string) => `${formatMoney(minor, currency)} taken back from the gift card`,
+    takenBack: 'Credit taken back',
+    needsFormatVersion:
+      'This is unavailable until an admin enables new features under Cluster → Tills and updates.',
+  },
   payInvoice: 'Take payment for the invoice',
   giveAPlace: 'Assign a seat',
   placeOrMoney: 'Offer a seat or refund',
@@ -55,7 +68,8 @@ export const actsText = {
   actHints: {
     'money-back': 'No PIN is needed for the original payment method.',
     'other-date': 'Similar seats at no extra cost.',
-    'gift-card': 'Puts the amount due on a new gift card.',
+    'gift-card': 'The customer takes credit instead of money.',
+    'return-credit': 'Unspent credit goes back to the original payment method.',
     'give-up': 'The ticket price and fees become due for refund.',
     collect: 'The customer is here to pay.',
     part: 'The other tickets stay reserved.',

@@ -229,6 +229,7 @@ export const ordersText = {
     void: 'Voided',
     refund: 'Refunded',
     'paid-back': 'Refund paid',
+    'credit-returned': 'Gift card credit returned',
     exchange: 'Exchanged',
     'card-asked': 'Card payment started for the difference',
     'card-not-charged': 'Card not charged, exchange not completed',

@@ -9,6 +9,7 @@ const whyUnusable = {
   'other-event': 'is only valid for other events',
   unpaid: 'has not been paid for yet',
   cancelled: 'has been cancelled',
+  blocked: 'has been blocked',
   'other-currency': 'is in another currency',
 }
 

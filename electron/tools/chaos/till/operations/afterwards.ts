@@ -1,12 +1,15 @@
 import { dueCalledOff } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, openCard } from '#shared/orders/order-rules'
+import { unspentCredit } from '../../../../services/orders'
 import { backTo, cardsFor, tendersFor } from '../tenders'
 import type { ChaosWindow } from '../window'
 import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder, someTickets, stepOn } from './steps'
 
 const isPaying = (order: Order) => openCard(order) !== undefined
+const hasCredit = (order: Order) => order.refunds.some(({ method }) => method === 'gift')
 const isDue = (order: Order) => dueBackMinor(order) > 0
 
 /** Operations on the payment of an existing order. */
@@ -115,6 +118,18 @@ export const afterwardOperations = [
             : selling.paidBack(seller, step),
         )
     },
+  },
+  {
+    ...stepOn('return gift card credit', hasCredit, async ({ terminal, random }, order, step) => {
+      const { connection, selling, seller } = terminal
+      const creditMinor = amountOf(await unspentCredit(connection, order, 'automatic'))
+      if (creditMinor > 0 && random.below(3) > 0)
+        return selling.toGiftCard(seller, { ...step, code: step.operationId, creditMinor })
+      const amountMinor = amountOf(await unspentCredit(connection, order, 'returnable')) || 1
+      return selling.returnCredit(seller, { ...step, amountMinor })
+    }),
+    writes: ['orders.returnCredit'],
+    weight: 0.7,
   },
   {
     name: 'correct a payment',

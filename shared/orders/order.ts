@@ -315,6 +315,14 @@ const adjustment = z.looseObject({
   isOwn: z.boolean().optional(),
 })
 
+/** An imported order's paid tickets and deposit, as they stood until a later file changed them. */
+const supersededSale = z.looseObject({
+  until: instant,
+  /** A ticket that the file kept is stored as its position among the tickets of the next version. */
+  lines: z.array(z.union([z.number().int().min(0), ticketLine])),
+  depositMinor: amountMinor,
+})
+
 /** A sale, from the first attempt onwards. `number` is human-readable (`T03-000123`), and the page generates `orderId`. */
 export const order = z.looseObject({
   orderId: id,
@@ -387,6 +395,8 @@ export const order = z.looseObject({
   /** For a purchase imported from TickETCD: its original date string, and its position in the buyer's list. */
   imported: z.looseObject({ date: z.string(), n: z.number() }).optional(),
   elsewhere: elsewhere.optional(),
+  /** Stored from format version 6, earliest first. Read them with `importedChangesOf`. */
+  superseded: z.array(supersededSale).optional(),
   brought: brought.optional(),
 })
 export type Order = z.infer<typeof order>

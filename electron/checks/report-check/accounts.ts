@@ -18,6 +18,8 @@ import { addTo, type ReportedFigures } from './reported'
 export interface VenueAccounts {
   /** The current start time of each event. */
   starts: ReadonlyMap<string, string>
+  /** The start times that events had before, oldest first. `key` is the event's key. */
+  earlierStarts: readonly { key: string; start: string; until: string }[]
   movements: readonly Movement[]
   closings: readonly Closing[]
   settlements: readonly Settlement[]
@@ -112,6 +114,7 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
   }
   for (const refund of order.refunds) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit, at, dueSince = at } = refund
+    if (method === 'before') continue
     const dueOn = dayOf(bookedAs(order, dueSince, refund.operationId))
     if (isDeposit) yield* held(dueOn, -amountMinor)
     if (status) yield [dueOn, 'dueBack', -amountMinor]
@@ -124,7 +127,7 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
 /** Sales lines. A ticket is a liability at its sale price until it is returned or its performance takes place. */
 function* soldLines(
   order: Order,
-  { starts }: VenueAccounts,
+  { starts, earlierStarts }: VenueAccounts,
   dayOf: AccountingDayResolver,
 ): Generator<AccountPosting> {
   if (!wasPaid(order)) return
@@ -132,13 +135,20 @@ function* soldLines(
   for (const { line, tickets, kept, fee, ...dated } of bookedEntries(withoutGoods(order))) {
     const rate = rateOf(order, line)
     if (tickets > 0) soldFor.set(line, kept - fee)
-    const [day, performedOn] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]
-    const owed = day < performedOn ? tickets * (soldFor.get(line) ?? 0) : 0
+    const [day, lastDate] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]
+    const dates = earlierStarts
+      .filter(({ key }) => key === `event:${line.eventId}` && starts.has(line.eventId))
+      .map(({ start, until }) => ({ date: dayOf({ at: start }), until: dayOf({ at: until }) }))
     yield [day, 'fees', -fee, rate]
-    yield [day, 'tickets', fee + owed - kept, rate]
-    yield [day, 'ticketsOwed', -owed, rate]
-    yield [performedOn, 'ticketsOwed', owed, rate]
-    yield [performedOn, 'tickets', -owed, rate]
+    yield [day, 'tickets', fee - kept, rate]
+    let hadOwed = 0
+    for (const on of [day, lastDate, ...dates.flatMap(({ date, until }) => [date, until])].sort()) {
+      const isAhead = on >= day && on < (dates.find(({ until }) => on < until)?.date ?? lastDate)
+      const owed = isAhead ? tickets * (soldFor.get(line) ?? 0) : 0
+      yield [on, 'ticketsOwed', hadOwed - owed, rate]
+      yield [on, 'tickets', owed - hadOwed, rate]
+      hadOwed = owed
+    }
   }
   for (const { what, net, rate, ...dated } of goodsEntries(order))
     if (rate !== undefined) yield [dayOf(dated), 'articles', -net, rate]

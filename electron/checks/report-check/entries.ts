@@ -188,9 +188,10 @@ export function ticketEntries(order: Order): TicketEntry[] {
 /** The entries booked in this system. The venue's previous system has already booked and taxed its own sales. */
 export const bookedEntries = (order: Order): TicketEntry[] =>
   ticketEntries(order).filter(
-    ({ tickets, at }) =>
-      tickets < 0 ||
-      !order.payments.some(payment => payment.method === 'before' && !payment.isDeposit && payment.at === at),
+    ({ at }) =>
+      ![...order.payments, ...order.refunds].some(
+        paid => paid.method === 'before' && !paid.isDeposit && paid.at === at,
+      ),
   )
 
 /** Each performance in a season ticket is reported under the name of the package. */

@@ -135,12 +135,8 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
 function bookMoney(order: Order, { add }: ExpectedFigures): void {
   for (const { method, status, amountMinor, roundingMinor = 0, isDeposit, ...at } of order.payments) {
     if (status !== 'captured' || !(isDeposit || wasPaid(order))) continue
-    add(
-      'by-method',
-      method,
-      { payments: Math.sign(amountMinor), gross: amountMinor, refunds: 0, net: amountMinor },
-      at,
-    )
+    const [gross, refunds] = [Math.max(0, amountMinor), Math.min(0, amountMinor)]
+    add('by-method', method, { payments: Math.sign(gross), gross, refunds, net: amountMinor }, at)
     add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, at)
   }
   for (const { method, status, amountMinor, roundingMinor = 0, ...at } of order.refunds) {

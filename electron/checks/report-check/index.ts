@@ -10,6 +10,7 @@ import { audienceFigures } from './audience'
 import { type CashFigure, cashFigures } from './drawers'
 import type { EntryTime } from './entries'
 import { dayName, figuresOf } from './figures'
+import { withImportsAsSteps } from './imported'
 import { addTo, checks, type ReportedFigures, reported, type Scope } from './reported'
 import { statementFigures } from './statements'
 import { storedAt } from './stored'
@@ -95,8 +96,9 @@ async function compare(
   { store, momentOf }: WarehouseSnapshot,
   venue: Awaited<ReturnType<typeof storedAt>>,
   scope: Scope | FigureComparison,
-  orders: readonly Order[],
+  stored: readonly Order[],
 ): Promise<FigureComparison[]> {
+  const orders = stored.flatMap(withImportsAsSteps)
   const lines = orders.flatMap(({ lines, exchanges = [] }) => [
     ...lines,
     ...exchanges.flatMap(exchange => exchange.from),

@@ -20,6 +20,10 @@ export async function storedAt(connection: Connection, revision: number) {
     return values
   }
   const performances = await read(keyspace.event)
+  const actions = async (prefix: string) => [
+    ...(await read(keyspace.audit, `"${prefix}`)),
+    ...(await read(keyspace.recovered, `"${prefix}`)).flatMap(({ deed }) => deed ?? []),
+  ]
   return {
     performances,
     users: await read(keyspace.user),
@@ -38,10 +42,13 @@ export async function storedAt(connection: Connection, revision: number) {
       ticketTypes: await read(keyspace.ticketType),
       unusable: await unusableAt(connection, revision),
     },
-    issuedGifts: [
-      ...(await read(keyspace.audit, '"gift-')),
-      ...(await read(keyspace.recovered, '"gift-')).flatMap(({ deed }) => deed ?? []),
-    ].flatMap(issuedGift),
+    issuedGifts: (await actions('gift-')).flatMap(issuedGift),
+    earlierStarts: (await actions('event-edited'))
+      .sort((one, other) => one.at.localeCompare(other.at))
+      .flatMap(action => {
+        const start = detailOf(action, 'event-edited')?.start?.from
+        return typeof start === 'string' ? { key: action.subject, start, until: action.at } : []
+      }),
   }
 }
 

@@ -197,7 +197,7 @@ const hasGoodsOrDeposits = ({ goods, payments }: Partial<Order>) =>
   goods !== undefined || payments?.some(({ isDeposit }) => isDeposit)
 
 function formatNeededBy(stored: Partial<Order>): number {
-  if (stored.entries) return formatVersions.entries
+  if (stored.entries || stored.superseded) return formatVersions.entries
   if (stored.elsewhere || hasDonationOrSeason(stored)) return formatVersions.changes
   return hasGoodsOrDeposits(stored) ? formatVersions.goods : formatVersions.first
 }

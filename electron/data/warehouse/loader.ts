@@ -2,7 +2,7 @@ import type { VenueMoment } from '#shared/base/business-day'
 import type { Connection } from '../../cluster/etcd/model'
 import { mirror } from '../../cluster/etcd/watch'
 import type { Log } from '../../platform/logging/log'
-import { type Aggregate, keyspace, prefixEnd } from '../keyspace'
+import { type Aggregate, keyspace } from '../keyspace'
 import { type FactSource, tellings } from './facts/rows'
 import type { AnyTable } from './schema/tables'
 import type { Replacement, Store, WarehousePosition } from './store'
@@ -35,7 +35,7 @@ export interface Loader {
 const betweenWritesMs = 500
 /** How often the position is saved while the venue is idle, so that a restart has little to catch up on. */
 const quietPositionMs = 10_000
-/** These kinds have many keys, few of which produce rows. A rebuild reads them last, and skips those that cannot produce any. */
+/** These kinds have many keys, few of which produce rows. A rebuild reads them last, and skips claims that cannot produce any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
 
 const erasedKey = keyspace.config.erased.key()
@@ -155,10 +155,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         },
         async others({ revision }) {
           await turn
-          return [
-            ...(await withBlocks(store, connection, revision)),
-            ...(await withGifts(connection, revision)),
-          ]
+          return [...(await withBlocks(store, connection, revision)), keyspace.audit.prefix()]
         },
         done(snapshot) {
           position = snapshot
@@ -210,18 +207,6 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
 async function countOf(connection: Connection): Promise<number> {
   const { count } = await connection.range(keyspace.order.prefix(), 'order;', { countOnly: true })
   return count
-}
-
-/**
- * Adds the audit trail if the venue has gift cards or has undone an import of them. The trail records when managers
- * issued the cards.
- */
-async function withGifts(connection: Connection, revision: number): Promise<string[]> {
-  for (const prefix of [keyspace.gift.prefix(), keyspace.listImport.prefix('gift-cards')]) {
-    const { count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true, revision })
-    if (count > 0) return [keyspace.audit.prefix()]
-  }
-  return []
 }
 
 /** The rows that replace the stored rows of these keys. */

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { OrderEntry } from '#shared/orders/entries/entry'
 import { withEntries, withStepBooked } from '#shared/orders/entries/index'
 import type { Order } from '#shared/orders/order'
 import type { Op } from '../../cluster/etcd/model'
@@ -19,7 +20,7 @@ export const readyForStep = (state: ReplicaState, order: Order): Order =>
  * The writes that take an order, its claims and its indexes from one state to another. An undefined state means that
  * the order does not exist. Only the replay after a restore writes orders in any other way.
  * @param options.isImport the caller writes the claims, because they may come from an agency's allocation. An import may
- * also rewrite the history that it brought
+ * also drop the entries of the sale that it brought, but none that a step has made
  * @throws Error if entries were changed, or are missing for the latest step. Both indicate a bug
  */
 export function writeOrder(
@@ -28,8 +29,9 @@ export function writeOrder(
   { isImport = false } = {},
 ): Op[] {
   if (after && withStepBooked(after) !== after) throw new Error(`order ${after.number} lacks entries`)
-  const isKept = (entry: unknown, n: number) => isDeepStrictEqual(entry, after?.entries?.[n])
-  if (!isImport && before?.entries?.every(isKept) === false)
+  const isKept = (entry: OrderEntry, n: number) =>
+    (isImport && !entry.step) || isDeepStrictEqual(entry, after?.entries?.[n])
+  if (before?.entries?.every(isKept) === false)
     throw new Error(`the entries of order ${before.number} were changed`)
   const key = orderKey((after ?? before)?.orderId ?? '')
   const own = after ? put(key, keyspace.order.encode(after)) : remove(key)

@@ -1,11 +1,13 @@
 import { isManualTicketInUse } from '#shared/cancelling/called-off'
-import { asListed } from '#shared/orders/elsewhere'
+import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import { withEntries } from '#shared/orders/entries/index'
 import { flowsOf, type TicketFlow } from '#shared/orders/flows'
+import { type ImportedChange, importedChangesOf, withDepositChanges } from '#shared/orders/imported-changes'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { dueBackMinor, goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
+import { dueBackMinor, goodsMinor, keptLines, nameOn, taxIn } from '#shared/orders/order-rules'
 import { countsAsRevenue, stateOf } from '#shared/orders/order-states'
 import { rateOn } from '#shared/orders/taxes'
+import { nothing } from '#shared/orders/worth'
 import { deposits, goods } from '../schema/books'
 import type { RowOf } from '../schema/column'
 import {
@@ -30,7 +32,7 @@ import {
   stepOf,
   tillOf,
 } from './occasions'
-import { paymentRows, strayChargeRows } from './payment-rows'
+import { importedPaymentRows, paymentRows, strayChargeRows } from './payment-rows'
 
 /** The tables in which an order has rows. */
 export const orderTables = {
@@ -62,7 +64,8 @@ export function factsOf(stored: Order, momentOf: MomentOf): OrderFacts {
   const order = withEntries(stored)
   const isRevenue = countsAsRevenue(order)
   const kept = keptLines(order)
-  return {
+  const changes = importedChangesOf(order)
+  const facts = {
     orders: [orderRow(order, kept.length, momentOf)],
     tickets: ticketRows(order, momentOf),
     payments: paymentRows(order, momentOf),
@@ -78,6 +81,34 @@ export function factsOf(stored: Order, momentOf: MomentOf): OrderFacts {
       slot: line.slot,
       price_minor: line.priceMinor,
     })),
+  }
+  return changes.length > 0 ? { ...facts, ...importedFacts(order, changes, facts, momentOf) } : facts
+}
+
+/** Replaces the rows of an imported sale with the rows of each file's change, on that file's day. */
+function importedFacts(order: Order, changes: ImportedChange[], facts: OrderFacts, momentOf: MomentOf) {
+  const imported = { ...order, steps: undefined, settledBy: undefined }
+  const isAgency = Boolean(order.elsewhere?.agency)
+  const gross = new Map<number, number>()
+  const rowOf = ({ kind, at }: ImportedChange, line: TicketLine, quantity: 1 | -1) => {
+    const [rate, paidMinor] = [rateOn(line, order), quantity * line.priceMinor]
+    const hadMinor = gross.get(rate) ?? 0
+    gross.set(rate, hadMinor + paidMinor)
+    const taxMinor = taxIn(hadMinor + paidMinor, rate) - taxIn(hadMinor, rate)
+    const worth = { ...nothing, priceMinor: paidMinor, paidMinor, taxMinor }
+    const row = ticketRow(imported, { kind, line, quantity, worth, at }, isAgency ? paidMinor : 0, momentOf)
+    return { ...row, cause: isAgency ? kind : 'before' }
+  }
+  const here = withDepositChanges(order, [])
+  return {
+    tickets: changes
+      .flatMap(change => [
+        ...change.removed.map(line => rowOf(change, line, -1)),
+        ...change.added.map(line => rowOf(change, line, 1)),
+      ])
+      .concat(facts.tickets.filter(row => row.movement !== 'sale' || row.terminal_id !== tillElsewhere)),
+    payments: [...importedPaymentRows(imported, changes, momentOf), ...paymentRows(here, momentOf)],
+    deposits: depositRows(withDepositChanges(order, changes), momentOf),
   }
 }
 

@@ -1,4 +1,5 @@
 import { payingStep, payoutEntry } from '#shared/orders/flows'
+import { type ImportedChange, importedPayment } from '#shared/orders/imported-changes'
 import { type Order, type OrderStep, type Payment, paymentMethod } from '#shared/orders/order'
 import { countsAsRevenue } from '#shared/orders/order-states'
 import type { PaymentRow } from '../schema/tables'
@@ -24,6 +25,15 @@ export function paymentRows(order: Order, momentOf: MomentOf): PaymentRow[] {
     }),
   ]
 }
+
+/** The money that each file added to an imported order, or took away from it. */
+export const importedPaymentRows = (order: Order, changes: ImportedChange[], momentOf: MomentOf) =>
+  changes.flatMap(({ kind, at, paidMinor, depositMinor }) =>
+    Object.entries({ [kind]: paidMinor, deposits: depositMinor }).flatMap(([cause, minor]) => {
+      const paid = importedPayment(order, at, minor)
+      return minor === 0 ? [] : rowOf(order, paid, paid.paymentId, undefined, cause, minor, momentOf)
+    }),
+  )
 
 /** Card payments that did not result in a sale, and their refunds. */
 export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] {

@@ -1,4 +1,5 @@
 import type { VenueMoment } from '#shared/base/business-day'
+import { detailOf } from '#shared/contract/actions'
 import type { Passage } from '#shared/door/entry'
 import type { Movement } from '#shared/drawers/movement'
 import type { Closing } from '#shared/drawers/report'
@@ -20,7 +21,16 @@ import {
   type StoredTerminal,
   type User,
 } from '../../keyspace'
-import { closedLines, closedMonths, counts, issuedGifts, movements, payees, payouts } from '../schema/books'
+import {
+  closedLines,
+  closedMonths,
+  counts,
+  earlierDates,
+  issuedGifts,
+  movements,
+  payees,
+  payouts,
+} from '../schema/books'
 import type { AnyTable } from '../schema/tables'
 import * as tables from '../schema/tables'
 import { countRows, issuedGiftRows, movementRow, payeeRow, payoutRows } from './cash-rows'
@@ -208,22 +218,28 @@ const all: readonly FactSource[] = [
     tables: [counts],
     rows: (value, momentOf, key) => [[counts, countRows(value as Closing, momentOf, key)]],
   },
-  {
-    kind: keyspace.audit,
-    tables: [issuedGifts],
-    isSilent: text => !text.includes('"action":"gift-'),
-    rows: (value, momentOf, key) => [[issuedGifts, issuedGiftRows(value as AuditedAction, momentOf, key)]],
-  },
-  {
-    kind: keyspace.recovered,
-    tables: [issuedGifts],
-    isSilent: text => !text.includes('"action":"gift-'),
-    rows(value, momentOf, key) {
-      const { deed } = value as { deed?: AuditedAction }
-      return [[issuedGifts, deed ? issuedGiftRows(deed, momentOf, key) : []]]
-    },
-  },
+  { kind: keyspace.audit, ...auditedFacts(value => value as AuditedAction) },
+  { kind: keyspace.recovered, ...auditedFacts(value => (value as { deed?: AuditedAction }).deed) },
 ]
+
+/** The facts that only the audit trail has: when gift cards were issued, and when a performance's date was changed. */
+function auditedFacts(actionIn: (value: unknown) => AuditedAction | undefined): Omit<FactSource, 'kind'> {
+  return {
+    tables: [issuedGifts, earlierDates],
+    isSilent: text => !text.includes('"action":"gift-') && !text.includes('"action":"event-edited"'),
+    rows(value, momentOf, key) {
+      const action = actionIn(value)
+      if (!action) return []
+      const from = detailOf(action, 'event-edited')?.start?.from
+      const { at: changed_at, day: changed_on } = momentOf(Date.parse(action.at))
+      const change = { audit_key: key, event_id: action.subject.split(':')[1], changed_at, changed_on }
+      return [
+        [issuedGifts, issuedGiftRows(action, momentOf, key)],
+        [earlierDates, typeof from === 'string' ? [{ ...change, day: momentOf(Date.parse(from)).day }] : []],
+      ]
+    },
+  }
+}
 
 /** The kinds of key that the warehouse stores rows for, by name. */
 export const tellings: ReadonlyMap<string, FactSource> = new Map(

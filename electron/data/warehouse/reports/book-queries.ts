@@ -1,4 +1,5 @@
 import { actorOf } from '#shared/api/api-keys'
+import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
 import { lines, methodIs } from './transfers'
 
@@ -63,6 +64,7 @@ export const bookQueries = {
     FROM (${takenAt}) LEFT JOIN terminals USING (terminal_id)
     WHERE currency = $currency AND day BETWEEN $from::DATE AND $until::DATE AND amount_minor <> 0
       AND method <> 'donation' AND NOT (${methodIs('isExternal')} AND amount_minor > 0)
+      AND terminal_id <> '${tillElsewhere}'
     GROUP BY ALL ORDER BY ALL`,
   'cash-without-shift': `
     SELECT day, sum(amount_minor + rounding_minor) FROM (${takenAt})

@@ -175,9 +175,10 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
   ...receivableQueries,
   overview: `
     SELECT ${summed},
-      -- Orders that have or had tickets.
+      -- Orders that have or had tickets. An imported sale still counts if a later file has withdrawn it.
       (SELECT count(*) FROM chosen_orders
-        WHERE ticket_count > 0 OR order_id IN (SELECT order_id FROM tickets WHERE quantity < 0)),
+        WHERE ${isSoldHere} AND (ticket_count > 0 OR order_id IN (SELECT order_id FROM tickets WHERE quantity < 0)))
+        + count(DISTINCT order_id) FILTER (movement = 'sale' AND NOT ${isSoldHere}),
       (SELECT coalesce(sum(total_minor - goods_minor), 0) FROM orders
         WHERE status = 'reserved' AND currency = $currency AND order_id IN (
           SELECT order_id FROM reservations SEMI JOIN chosen_events USING (event_id))),

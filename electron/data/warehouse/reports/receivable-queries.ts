@@ -43,7 +43,7 @@ export const receivableQueries = {
         FROM coming),
       -- The previous system's tickets are no liability in the accounts, so they have no owed_minor.
       (SELECT coalesce(sum(paid_minor), 0) AS imported
-        FROM coming ANTI JOIN (FROM coming WHERE quantity < 0) AS returned USING (order_id, event_id, area_id, slot)
+        FROM coming ANTI JOIN (FROM coming WHERE quantity < 0 AND cause <> 'before') AS returned USING (order_id, event_id, area_id, slot)
         WHERE cause = 'before'),
       (SELECT coalesce(sum(held_minor), 0) AS held FROM deposits
         WHERE currency = $currency AND order_id IN (SELECT order_id FROM reservations SEMI JOIN ahead USING (event_id)))`,

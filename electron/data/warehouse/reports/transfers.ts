@@ -60,19 +60,23 @@ const transfers: Transfer[] = [
     },
     { debit: 'deposits', credit: 'ticketsOwed', amount: 'ahead', tax: 'ahead_tax', detail: 'event' },
   ].map(transfer => ({ ...transfer, from: 'by_event', rate: 'tax_rate', cause: 'cause', subject: 'named' })),
-  {
-    from: 'by_event',
-    debit: 'ticketsOwed',
-    credit: 'tickets',
-    amount: 'ahead',
-    tax: 'ahead_tax',
-    rate: 'tax_rate',
-    day: 'performed_on',
-    // In the journal, this offsets a cancellation on the day of the performance, so that earned tickets net to zero.
-    what: `if(event_id IN (SELECT event_id FROM by_event WHERE cause = 'cancellation' AND day <= performed_on),
-      'cancellation', 'performed')`,
-    detail: 'event',
-  },
+  ...[
+    {
+      from: 'played WHERE day < played_on',
+      debit: 'ticketsOwed',
+      credit: 'tickets',
+      day: 'played_on',
+      // In the journal, this offsets a cancellation on the day of the performance, so that earned tickets net to zero.
+      what: "if(cancelled_on <= played_on, 'cancellation', 'performed')",
+    },
+    {
+      from: 'played WHERE day < changed_on',
+      debit: 'tickets',
+      credit: 'ticketsOwed',
+      day: 'changed_on',
+      what: "'rescheduled'",
+    },
+  ].map(transfer => ({ ...transfer, amount: 'owed', tax: 'owed_tax', rate: 'tax_rate', detail: 'event' })),
   ...[
     {
       from: "goods WHERE kind = 'article'",
@@ -153,24 +157,37 @@ const isSoldOrPlayedSince = (since: string) =>
 const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate))::BIGINT`
 
 /**
- * `lines` holds both sides of every transfer, with debits as positive amounts. A performance is booked on the date that
- * it is now scheduled for. To make the tax match the receipts, fees and tickets still owed get their share by rate, and
- * the last part gets the remainder.
+ * `lines` holds both sides of every transfer, with debits as positive amounts. Each day is booked with the date that the
+ * performance had at the end of that day. If a date is changed after it has passed, its tickets become a liability again on
+ * the day of the change. To make the tax match the receipts, fees and tickets still owed get their share by rate, and the
+ * last part gets the remainder.
  * @param since an SQL expression for the first day to include
  */
 export const lines = (since?: string) => `
-    , by_event AS MATERIALIZED (
-        SELECT own.*, coalesce(events.day, event_day) AS performed_on, if(own.day < performed_on, owed, 0) AS ahead,
+    , dates AS MATERIALIZED (
+        SELECT event_id, day AS set_for, changed_on, name, name || ', ' || day AS label,
+          lag(changed_on, 1, DATE '1900-01-01') OVER (PARTITION BY event_id ORDER BY changed_at NULLS LAST) AS set_on
+        FROM (FROM earlier_dates UNION ALL BY NAME SELECT event_id, day FROM events)
+          JOIN (SELECT event_id, name FROM events) USING (event_id)),
+      by_event AS MATERIALIZED (
+        SELECT own.*, if(day < coalesce(set_for, event_day), owed, 0) AS ahead,
+          min(day) FILTER (cause = 'cancellation') OVER (PARTITION BY own.event_id) AS cancelled_on,
           kept - fees - ahead AS earned,
           if(ahead = 0 AND earned = 0 AND fees <> 0, kept_tax, ${taxIn('fees')}) AS fees_tax,
           if(earned = 0 AND ahead <> 0, kept_tax - fees_tax, ${taxIn('ahead')}) AS ahead_tax,
-          coalesce(name || ', ' || events.day, event_id) AS event,
-          if(cause IN ('sale', 'refund', 'void'), coalesce(name, event_id), event) AS named
+          coalesce(label, own.event_id) AS event,
+          if(cause IN ('sale', 'refund', 'void'), coalesce(name, own.event_id), event) AS named
         FROM (
           SELECT currency, day, event_id, event_day, tax_rate, cause, ${total('paid_minor')} + ${total('due_minor')} AS kept,
             ${total('due_minor')} AS due, ${total('fee_minor')} AS fees, ${total('owed_minor')} AS owed,
             ${total('tax_minor')} AS kept_tax
-          FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own LEFT JOIN events USING (event_id)),
+          FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own
+          LEFT JOIN dates ON dates.event_id = own.event_id AND day >= set_on AND day < coalesce(changed_on, 'infinity')),
+      played AS MATERIALIZED (
+        SELECT currency, day, tax_rate, cancelled_on, changed_on, coalesce(label, event_id) AS event, owed,
+          if(ahead = owed, ahead_tax, ${taxIn('owed')}) AS owed_tax,
+          coalesce(greatest(set_for, set_on), event_day) AS played_on
+        FROM by_event LEFT JOIN dates USING (event_id) WHERE changed_on IS NULL OR played_on < changed_on),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
         FROM payments WHERE NOT ${methodIs('isBookedAlready')} OR cause = 'deposits' GROUP BY ALL),

@@ -66,6 +66,14 @@ export const issuedGifts = table('issued_gifts', 'audit_key', {
 })
 export type IssuedGiftRow = RowOf<typeof issuedGifts.columns>
 
+export const earlierDates = table('earlier_dates', 'audit_key', {
+  audit_key: text,
+  event_id: text,
+  day,
+  changed_at: instant,
+  changed_on: day,
+})
+
 export const payees = table('payees', 'settlement_key', { settlement_key: text, paper: text, payee: text })
 
 export const closedMonths = table('closed_months', 'month', {

@@ -3,6 +3,7 @@ import {
   closedMonths,
   counts,
   deposits,
+  earlierDates,
   goods,
   issuedGifts,
   movements,
@@ -275,6 +276,7 @@ export const tables: readonly AnyTable[] = [
     counts,
     payouts,
     issuedGifts,
+    earlierDates,
     payees,
     closedMonths,
     closedLines,
@@ -302,4 +304,4 @@ export const sales = {
 }
 
 /** The version of the tables and of the logic that computes their rows. A file with a different version is rebuilt. */
-export const schemaVersion = 28
+export const schemaVersion = 29

@@ -42,6 +42,7 @@ export const bookings: Catalogue['exportText']['bookings'] = {
   },
   occasions: {
     performed: 'Vorverkauf, jetzt gespielt',
+    rescheduled: 'Nach dem Termin verlegt',
     'gift-cards': 'Verkaufte Geschenkkarten',
     reversal: 'Rückbuchung',
     sale: 'Verkauf',

@@ -386,6 +386,16 @@ export const tablesText: Catalogue['tablesText'] = {
       corrects: 'Der abgeschlossene Tag, den die Zeile korrigiert.',
     },
   },
+  earlier_dates: {
+    about: 'Die Termine, die Veranstaltungen vor einer Verlegung oder Änderung hatten.',
+    columns: {
+      audit_key: 'Kasse und Nummer des Protokolleintrags zusammen.',
+      event_id: 'Die Kennung der Veranstaltung.',
+      day: 'Der Geschäftstag der Vorstellung vor der Änderung.',
+      changed_at: 'Wann der Termin geändert wurde, in UTC.',
+      changed_on: 'Der Geschäftstag der Änderung.',
+    },
+  },
   issued_gifts: {
     about: 'Geschenkkarten, die die Leitung ohne Verkauf ausgab oder stornierte.',
     columns: {

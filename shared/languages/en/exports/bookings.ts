@@ -44,6 +44,7 @@ export const bookings = {
   } satisfies Record<MovementKind, string>,
   occasions: {
     performed: 'Sold ahead, now performed',
+    rescheduled: 'Rescheduled after its date',
     'gift-cards': 'Gift cards sold',
     reversal: 'Reversal',
     sale: 'Sale',

@@ -381,6 +381,16 @@ export const tablesText = {
       corrects: 'The closed day that this entry corrects.',
     },
   },
+  earlier_dates: {
+    about: 'The dates that events had before they were postponed or edited.',
+    columns: {
+      audit_key: 'The till and audit record number combined.',
+      event_id: 'The event’s ID.',
+      day: 'The business day of the performance before the change.',
+      changed_at: 'When the date was changed, in UTC.',
+      changed_on: 'The business day of the change.',
+    },
+  },
   issued_gifts: {
     about: 'Gift cards that a manager issued or cancelled, without a sale.',
     columns: {

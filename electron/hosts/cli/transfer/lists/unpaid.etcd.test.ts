@@ -58,7 +58,7 @@ it('imports the amount paid on a reservation as its deposit, which can be used o
   expect(await owed()).toContainEqual(expect.objectContaining({ account: 'deposits', amount: 0 }))
   expect(await imported(40)).toMatchObject({ written: 0 })
   const { rows } = await venue.run('report', 'by-goods', '--from', '2026-01-05', '--until', '2026-01-05')
-  expect(rows, 'both stay on the day that took them').toMatchObject([{ net: 70_00 }])
+  expect(rows, 'the first file’s deposits stay on their day').toMatchObject([{ net: 55_00 }])
   await agreesWithReportCheck()
 })
 

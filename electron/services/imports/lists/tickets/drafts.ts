@@ -1,9 +1,10 @@
 import type { ImportEntry } from '#shared/imports/entries'
+import { withSaleSuperseded } from '#shared/orders/imported-changes'
 import type { OldTicket } from '#shared/orders/old-ticket'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import { instantOf } from '../../../../platform/clock'
-import { orderKey } from '../../../orders'
+import { orderKey, storesEntries } from '../../../orders'
 import { termsOf } from '../../venue/terms'
 import { once } from '../once'
 import { changed, type ImportBatch, type ListImportContext, made, newHeld } from '../shelf'
@@ -171,16 +172,23 @@ export function createDrafts(
       },
       clock.now(),
     )
-    const before = had?.value
+    const stored = had?.value
+    // The import's mark must not cover any entries, because `orderWrite` drops them.
+    const before = stored && { ...stored, entries: undefined }
     // An order whose rows span two batches of its first import is not treated as changed.
     const isFirst = before?.brought?.importId === importId && !before.brought.before
     const next = before && !isFirst ? withChangeNoted(before, order, began) : order
+    const dated =
+      before && !isFirst && storesEntries(replica.state) ? withSaleSuperseded(before, next, began) : next
     const value = before
-      ? withPlacesRemembered(before, changed(before, withStepsOf(before, next), importId) ?? before)
+      ? withPlacesRemembered(
+          before,
+          changed<HeldOrder['value']>(before, withStepsOf(before, dated), importId) ?? before,
+        )
       : made(order, { importId })
     draft.elsewhere.changes = next.elsewhere?.changes
     draft.held = Object.assign(had ?? newHeld(orderKey(order.orderId), value), { value })
-    const { ops, guards = [], ...rest } = orderWrite(places, draft.held, before, value)
+    const { ops, guards = [], ...rest } = orderWrite(places, draft.held, stored, value)
     const scanned = ({ elsewhere }: Pick<Order, 'elsewhere'> = {}) =>
       elsewhere?.tickets.filter(old => old.wasScanned).map(ticketAt) ?? []
     const isNews = scanned(value).some(ticket => !scanned(before).includes(ticket))

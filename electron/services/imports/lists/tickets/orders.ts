@@ -109,8 +109,9 @@ export function orderWrite(
   after: Order | undefined,
 ): ImportWrite {
   const { ops, guards } = places.moved(before, after)
-  // A note or a reprint gives an order entries, which would be outdated after the file's changes.
-  const rewritten = after && { ...after, entries: undefined }
+  // A note or a reprint gives an order entries, which would be outdated after the file's changes. Resetting `v`
+  // lets an undo return the order to its earlier format version.
+  const rewritten = after && { ...after, entries: undefined, v: 1 }
   return { held, guards, ops: [...writeOrder(before, rewritten, { isImport: true }), ...ops] }
 }
 

@@ -103,8 +103,11 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       await page.getByRole('status', { name: 'Last sale' }).getByText('T01-000001').waitFor()
 
       await follow('Reports')
-      await follow('Staff and tills')
-      await follow('Payment methods')
+      await page
+        .getByRole('navigation', { name: 'Reports' })
+        .getByRole('link', { name: 'Sales', exact: true })
+        .click()
+      await page.getByLabel('Group by').selectOption('Payment method')
       await page.getByRole('row', { name: /Cash.*€40.00/ }).waitFor()
       await page.getByRole('button', { name: 'Export' }).click()
       await page.getByRole('menuitem', { name: 'Table as CSV' }).click()

@@ -1,8 +1,9 @@
 import type { Order } from '#shared/orders/order'
 import { readKeys } from '../../../cluster/etcd/read-keys'
-import { keyspace, kindAndParts, type RestoreEpoch } from '../../../data/keyspace'
+import { keyspace, kindAndParts, mailKey, type RestoreEpoch } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { type Erased, erasedAmong, isNamed, withoutErasedNames } from '../../customers'
+import { orderIn, orderKey } from '../../orders'
 import {
   fingerprint,
   holdsOrder,
@@ -15,7 +16,7 @@ import {
   valuesOf,
 } from './change'
 
-const { user, email, audit, outbox } = keyspace
+const { user, email, audit, mail, outbox } = keyspace
 
 /** Who was erased, according to the cluster and to a journal. */
 export interface Forgotten extends Erased {
@@ -24,6 +25,9 @@ export interface Forgotten extends Erased {
    * its data is erased only up to the changes in `until`.
    */
   left: Map<string, { record?: string | undefined; until?: JournalEnd[] }>
+  /** When each order was erased. Rewriting a journal gives an order's earlier states a later time, so the earliest counts. */
+  erasedAtMs: Map<string, number>
+  deletedMail: Set<string>
 }
 
 /** A change's position in its own history, and the id of the original change. */
@@ -47,14 +51,22 @@ export async function forgottenIn(
 ): Promise<Forgotten> {
   const among = { usernames: new Set<string>(), orderIds: new Set<string>() }
   const left: Forgotten['left'] = new Map()
-  const nameless = new Set<string>()
+  const erasedAtMs = new Map<string, number>()
+  const deletedMail = new Set<string>()
+  function noteErasure({ orderId, erasedAt }: Partial<Order> = {}): void {
+    if (orderId && erasedAt)
+      erasedAtMs.set(
+        orderId,
+        Math.min(Date.parse(erasedAt), erasedAtMs.get(orderId) ?? Number.POSITIVE_INFINITY),
+      )
+  }
   /** Every customer that has existed in the cluster, with their last change. Any that are now missing were erased. */
   const had = new Map<string, JournalEnd>()
   const forgetUpTo = (username: string, end: JournalEnd) =>
     left.set(username, { until: [...(left.get(username)?.until ?? []), end] })
   for await (const change of changes) {
     for (const one of ordersOf(change)) {
-      if (one.erasedAt) nameless.add(one.orderId)
+      noteErasure(one)
       if (isNamed(one)) among.orderIds.add(one.orderId)
       if (one.buyer) among.usernames.add(one.buyer)
     }
@@ -65,12 +77,15 @@ export async function forgottenIn(
       const owner = ownerOf(key)
       if (owner === undefined) continue
       among.usernames.add(owner)
+      if (value === undefined && mail.parts(key)) deletedMail.add(key)
       if (!user.parts(key)) among.orderIds.add(owner)
       else if (value?.includes('"erasedAt":')) left.set(owner, { record: value })
       else if ((isErasure || erases) && value === undefined) forgetUpTo(owner, endAt(change))
     }
   }
   const { moment, usernames, orderIds } = await erasedAmong(parts, among)
+  for (const kv of (await readKeys(parts.connection, [...orderIds].map(orderKey))).values())
+    noteErasure(orderIn(kv))
   const records = await readKeys(
     parts.connection,
     [...usernames, ...had.keys()].map(one => user.key(one)),
@@ -78,7 +93,8 @@ export async function forgottenIn(
   for (const username of usernames) left.set(username, { record: records.get(user.key(username))?.value })
   for (const [username, end] of had) if (!records.has(user.key(username))) forgetUpTo(username, end)
   const forGood = [...left].flatMap(([username, { record }]) => (record ? username : []))
-  return { moment, left, usernames: new Set(forGood), orderIds: new Set([...orderIds, ...nameless]) }
+  for (const orderId of erasedAtMs.keys()) orderIds.add(orderId)
+  return { moment, left, usernames: new Set(forGood), orderIds, erasedAtMs, deletedMail }
 }
 
 /** The username that a personal key belongs to, or the order id for an order's email. */
@@ -86,6 +102,17 @@ function ownerOf(key: string): string | undefined {
   const { kind, parts = [] } = kindAndParts(key) ?? {}
   if (kind === outbox) return parts[2]
   return kind === user || kind?.traits.person === 'in-key' ? parts[0] : undefined
+}
+
+/**
+ * Whether a key belongs to an email that was queued after its order was erased, as when the holder asks for the tickets
+ * again. Clocks can differ, so an email that an erasure has deleted never counts.
+ */
+function isOfLaterMail(key: string, change: JournalledChange, forgotten: Forgotten): boolean {
+  const [about = '', mailId] = outbox.parts(key)?.slice(2) ?? mail.parts(key) ?? []
+  const message = valuesOf(change, mail).find(one => one.about === about && one.mailId === mailId)
+  if (!message || forgotten.deletedMail.has(mailKey(message))) return false
+  return Date.parse(message.queuedAt) > (forgotten.erasedAtMs.get(about) ?? Number.POSITIVE_INFINITY)
 }
 
 /** The key used in a write that releases an erased person's address without revealing the address. `was` identifies the owner. */
@@ -117,7 +144,8 @@ export function withoutForgotten<Line extends JournalledChange>(change: Line, fo
     const owner = ownerOf(key) ?? ''
     const left = leftOf(owner)
     if (left && user.parts(key)) return [{ key, value: left.record, erases: true }]
-    return [left || forgotten.orderIds.has(owner) ? { key, erases: true } : write]
+    const isErased = left || (forgotten.orderIds.has(owner) && !isOfLaterMail(key, change, forgotten))
+    return [isErased ? { key, erases: true } : write]
   })
   // A replay lists a released address twice: once from etcd's response and once from its stamp.
   const isRepeated = ({ key, was }: JournalledWrite, at: number) =>

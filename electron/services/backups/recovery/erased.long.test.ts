@@ -130,3 +130,44 @@ it('erases her email and its outbox entry, even if a till has moved the entry si
   await expectErased(venue, south)
   expect(await venue.stored('outbox:')).toEqual({})
 }, 180_000)
+
+const mailTo = ({ page }: RestoringTill, orderId: string, address: string) =>
+  page.mail.send({ ...step(), orderId, address })
+
+it('recovers an email that was queued for her order after the erasure, but none from before', async () => {
+  await using venue = await startRestoringVenue()
+  const till = await venue.start('north')
+  const username = newId()
+  await imported(venue, username, 'Bríd Ahern')
+  const { orderId } = await sellSeat(till, 0, { buyer: username })
+  const backup = await venue.backUp()
+  // A fast clock dates this email after the erasure.
+  venue.moveClocks(60_000)
+  await mailTo(till, orderId, 'ahern@work.example.org')
+  venue.moveClocks(-60_000)
+  await till.page.customerRecords.erase({ ...step(), username })
+  await mailTo(till, orderId, 'friend@example.org')
+  const emails = async () => ({ ...(await venue.stored('mail:')), ...(await venue.stored('outbox:')) })
+  const before = await emails()
+  expect(Object.keys(before)).toHaveLength(2)
+  for (const _ of [1, 2]) {
+    await venue.restore(backup)
+    expect(await emails()).toEqual(before)
+    await expectErased(venue, till)
+  }
+}, 180_000)
+
+it('does not recover an email about her order from a till that missed the erasure', async () => {
+  await using venue = await startRestoringVenue()
+  const away = await venue.start('away')
+  const username = newId()
+  await imported(venue, username, 'Bríd Ahern')
+  const { orderId } = await sellSeat(away, 0, { buyer: username })
+  const backup = await venue.backUp()
+  await mailTo(away, orderId, 'ahern@work.example.org')
+  await away.stop()
+  await venue.replaceBy(backup)
+  const south = await venue.start('south')
+  await south.page.customerRecords.erase({ ...step(), username })
+  await expectErased(venue, await venue.start('away'))
+}, 180_000)

@@ -99,7 +99,7 @@ test('a performance is postponed, then cancelled within twenty key presses, and 
     await press('9', '9', 'Enter')
     await expect(acts).toContainText('No performance on that day has seats available.')
     await press('Backspace', 'Backspace', 'Enter')
-    await expect(acts).toContainText(`These tickets replace those in order ${numbers[2]}`)
+    await expect(acts).toContainText('The tickets have been exchanged.')
     await press('Escape')
     await page.getByRole('button', { name: /^Everyone/ }).focus()
     await press('z', 'z')

@@ -1,8 +1,8 @@
 import { keptGoods, leftForTicketsMinor } from '../codes/goods'
 import { type Event, salesEndMs } from '../events/event'
 import { netRefunds, owedIn } from '../orders/gift-credit'
-import type { Order, Refund, TicketLine } from '../orders/order'
-import { feesBorneMinor, isSamePlace, keptLines, refundableMinor } from '../orders/order-rules'
+import type { Exchange, Order, Refund, TicketLine } from '../orders/order'
+import { feesBorneMinor, isSamePlace, keptLines, refundableMinor, refundsEver } from '../orders/order-rules'
 import { hasValidTickets } from '../orders/order-states'
 import { isThirdParty } from '../orders/payment-methods'
 
@@ -15,8 +15,11 @@ export const cancellingStep = (cancellation: { operationId: string }, orderId: s
 export const isCancellingStep = ({ orderId }: Order, operationId: string) =>
   operationId.endsWith(`.${orderId}`)
 
-export const isCalledOff = (order: Order, refund: Refund) =>
-  refund.postponedEventId !== undefined || isCancellingStep(order, owedIn(refund))
+/** Whether a cancellation or postponement caused this refund. This includes what remains after moving to a cheaper date. */
+export const isCalledOff = (order: Order, refund: Refund): boolean =>
+  refund.postponedEventId !== undefined ||
+  isCancellingStep(order, owedIn(refund)) ||
+  (order.exchanges ?? []).some(({ lostIn, operationId }) => lostIn && operationId === owedIn(refund))
 
 /** Whether cancelling this performance removed tickets from the order. */
 export const lostToCancellation = (order: Order, eventId: string): boolean =>
@@ -50,7 +53,7 @@ export const isManualTicketInUse = (order: Order): boolean =>
   hasValidTickets(order) &&
   (isDoubleSaleAt(order, order.blankOf) ||
     keptLines(order).some(({ eventId }) => eventId === order.blankOf) ||
-    order.refunds.some(refund => isCalledOff(order, refund)))
+    refundsEver(order).some(refund => isCalledOff(order, refund)))
 
 /** For a manual ticket without a place, returns the ticket line that was sold. Empty for any other order. */
 export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
@@ -67,7 +70,11 @@ export interface CancellationLoss {
   operationId: string
   lines: TicketLine[]
   refunds: Refund[]
-  /** The id of the replacement order for another date. That order may never have been created. */
+  /** The customer returned the tickets after a postponement. */
+  isGivenUp: boolean
+  /** The exchange for another date. */
+  exchange: Exchange | undefined
+  /** The id of the replacement order, if a gift card was used instead of an exchange. That order may never have been created. */
   rebookedIn: string | undefined
 }
 
@@ -88,10 +95,14 @@ export function lossesAt(order: Order, { eventId, cancellation }: Event): Cancel
   const cancelledIn = cancellation && cancellingStep(cancellation, order.orderId)
   const net = netRefunds(order)
   return order.operations.flatMap(operationId => {
-    const refunds = net.filter(refund => owedIn(refund) === operationId)
-    if (operationId !== cancelledIn && refunds[0]?.postponedEventId !== eventId) return []
+    const first = refundsEver(order).find(refund => owedIn(refund) === operationId)
+    const isGivenUp = first?.postponedEventId === eventId
+    if (operationId !== cancelledIn && !isGivenUp) return []
+    const exchange = order.exchanges?.find(({ lostIn }) => lostIn === operationId)
+    const refunds = net.filter(refund => [operationId, exchange?.operationId].includes(owedIn(refund)))
     const rebookedIn = order.rebooked?.findLast(rebooking => rebooking.lostIn === operationId)?.orderId
-    return { operationId, lines: linesLost(order, eventId, operationId), refunds, rebookedIn }
+    const lines = exchange?.from ?? linesLost(order, eventId, operationId)
+    return { operationId, lines, refunds, isGivenUp, exchange, rebookedIn }
   })
 }
 
@@ -105,6 +116,19 @@ export const canPayAgain = (order: Order, refunds: readonly Refund[]): boolean =
       refund.method === 'gift' ||
       refund.amountMinor === 0,
   )
+
+/** Pays from the gift cards that received the refund for the lost tickets. A card issued for that refund is used first. */
+export function creditIn({ refunds }: Order, lostIn: string, sumMinor: number) {
+  let leftMinor = sumMinor
+  return refunds
+    .filter(refund => refund.operationId === lostIn && refund.method === 'gift')
+    .sort((one, other) => Number(other.status === 'paid') - Number(one.status === 'paid'))
+    .flatMap(({ reference: code = '', amountMinor: atMostMinor }) => {
+      const amountMinor = Math.min(leftMinor, atMostMinor)
+      leftMinor -= amountMinor
+      return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor }] : []
+    })
+}
 
 /**
  * The tickets that were bought for a postponed performance's earlier date.

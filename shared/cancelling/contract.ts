@@ -133,7 +133,7 @@ export const cancellingContract = {
           z.looseObject({
             eventId: z.string(),
             start: z.string(),
-            places: z.enum(['same', 'other', 'none']),
+            places: z.enum(['same', 'other', 'apart', 'none']),
             seats: z.array(
               z.looseObject({
                 areaName: z.string(),
@@ -146,9 +146,12 @@ export const cancellingContract = {
       }),
     )
     .errors(refusing('NOT_FOUND')),
-  /** Rebooks the party on a date from `otherDates`, using the money already paid. A retry returns the same new order. */
+  /**
+   * Rebooks the party on a date from `otherDates`, using the money already paid. Returns the order that has the new
+   * tickets, also on a retry. Seats that are not together are booked only with `maySitApart`.
+   */
   rebook: writes('cashier')
-    .input(loss.extend({ toEventId: id, code }))
+    .input(loss.extend({ toEventId: id, code, maySitApart: z.boolean().optional() }))
     .output(order)
     .errors({
       ...cannotChange,
@@ -161,6 +164,7 @@ export const cancellingContract = {
         'GIFT_TOO_LOW',
         'ORDER_ABANDONED',
         'HOLD_EXPIRED',
+        'LIMIT_EXCEEDED',
       ),
     }),
   /**

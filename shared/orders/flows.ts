@@ -16,7 +16,7 @@ export interface TicketFlow {
   worth: Worth
   /** For a returned ticket: the discount it was sold with. `worth` holds only the amount refunded. */
   hadDiscountMinor?: number
-  /** A negative amount is the part of `worth` that became a refund due. A positive amount is the payment of that refund. */
+  /** A negative amount is the part of `worth` that became a refund due. A positive amount pays or withdraws that refund. */
   dueMinor?: number
   at: string
   /** The step that caused the flow, or undefined for the sale itself. */
@@ -49,7 +49,10 @@ export function flowsOf(stored: Order): TicketFlow[] {
           ? { kind, line, quantity: 1, worth, at, operationId }
           : { kind: 'sale', line, quantity: 1, worth, at },
       )
-    else if (from === 'ticket') {
+    else if (from === 'due' && to === 'credit') {
+      const withdrawn = { dueMinor: entry.amountMinor, owedIn: exchange?.lostIn }
+      flows.push({ kind, line, quantity: 0, worth: nothing, at, operationId, ...withdrawn })
+    } else if (from === 'ticket') {
       const flow: TicketFlow = {
         kind,
         line,

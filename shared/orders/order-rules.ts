@@ -1,5 +1,5 @@
 import { feeOn, feesOf } from './fees'
-import type { GoodsLine, Order, Payment, Place, TicketLine } from './order'
+import type { GoodsLine, Order, Payment, Place, Refund, TicketLine } from './order'
 import { stateOf } from './order-states'
 
 type OrderPlaceId = Pick<Place, 'eventId' | 'areaId' | 'slot'>
@@ -67,6 +67,10 @@ export function capturedMinor({ payments }: Pick<Order, 'payments'>): number {
 export function returnedMinor({ refunds }: Pick<Order, 'refunds'>): number {
   return refunds.reduce((sum, { amountMinor }) => sum + amountMinor, 0)
 }
+
+/** The order's refunds, including those that were withdrawn to pay for another date. */
+export const refundsEver = ({ exchanges, refunds }: Pick<Order, 'exchanges' | 'refunds'>): Refund[] =>
+  exchanges ? [...exchanges.flatMap(({ withdrawn = [] }) => withdrawn), ...refunds] : refunds
 
 /** The total of the refunds due, in minor units. */
 export function dueBackMinor({ payments, refunds }: Pick<Order, 'payments' | 'refunds'>): number {
@@ -264,7 +268,7 @@ function billOf<Line extends PricedOrder['lines'][number]>(
 /** The amount refunded for tickets and goods. Excludes deposit and exchange refunds, which the order's total already reflects. */
 export function refundedMinor({ refunds, exchanges = [] }: Pick<Order, 'refunds' | 'exchanges'>): number {
   const isOfExchange = (refund: Order['refunds'][number]) =>
-    exchanges.some(({ operationId }) => operationId === refund.operationId)
+    exchanges.some(({ operationId, lostIn }) => [operationId, lostIn].includes(refund.operationId))
   return returnedMinor({
     refunds: refunds.filter(refund => !refund.isDeposit && !isOfExchange(refund) && refund.status !== 'due'),
   })

@@ -240,6 +240,10 @@ export const exchange = z.looseObject({
   from: z.array(ticketLine),
   to: z.array(place),
   differenceMinor: z.number().int(),
+  /** For *Another date*: the step that had returned the old tickets. Its refunds pay for the new ones. */
+  lostIn: id.optional(),
+  /** That step's refunds that were still due. They have left the order's `refunds`, and any remainder is a new refund. */
+  withdrawn: z.array(refund).optional(),
   at: instant,
   by: nameId,
 })
@@ -384,7 +388,7 @@ export const order = z.looseObject({
   exchanges: z.array(exchange).optional(),
   cancelled: z.array(cancelledTickets).optional(),
   moves: z.array(move).optional(),
-  /** The orders that were started to replace the tickets removed by step `lostIn`. For each step, only the last order can exist. */
+  /** The new orders that were started to replace the tickets removed by step `lostIn`. For each step, only the last can exist. */
   rebooked: z.array(z.looseObject({ operationId: id, lostIn: id, orderId: id })).optional(),
   /** Where the order's money went. Stored from format version 6; read them with `entriesOf`. */
   entries: z.array(orderEntry).optional(),

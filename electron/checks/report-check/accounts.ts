@@ -4,7 +4,7 @@ import type { Settlement } from '#shared/drawers/settlement'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { type Account, owedAccounts } from '#shared/reports/accounts'
 import type { ClosedMonth } from '../../data/keyspace'
-import { bookedAs, bookedEntries, type EntryTime, rateOf, wasPaid } from './entries'
+import { bookedAs, bookedEntries, type EntryTime, rateOf, wasPaid, withdrawnIn } from './entries'
 import { goodsEntries, withoutGoods } from './goods'
 import { paidBackIn } from './money'
 import { addTo, type ReportedFigures } from './reported'
@@ -111,6 +111,10 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
     if (status !== 'refunded') continue
     const backOn = dayOf(paidBackIn(payment, order.steps ?? []) ?? payment)
     yield* [...moved(backOn, method, -amountMinor), [backOn, 'dueBack', amountMinor] satisfies AccountPosting]
+  }
+  for (const { amountMinor, owed, ended } of withdrawnIn(order)) {
+    yield [dayOf(owed), 'dueBack', -amountMinor]
+    yield [dayOf(ended), 'dueBack', amountMinor]
   }
   for (const refund of order.refunds) {
     const { method, status, amountMinor, roundingMinor = 0, isDeposit, at, dueSince = at } = refund

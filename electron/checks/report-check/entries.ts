@@ -1,5 +1,5 @@
 import type { ShiftMark } from '#shared/drawers/shift-mark'
-import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'
+import type { Exchange, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 
 /*
  * The report check's independent journal, derived from each order's stored fields. It shares no calculations with the
@@ -135,6 +135,26 @@ function returned(gone: readonly TicketEntry[], backMinor: number, booked: Booke
   }))
 }
 
+/** The refunds that were due until an exchange for another date withdrew them, and when each began and ended. */
+export const withdrawnIn = (order: Order) =>
+  (order.exchanges ?? []).flatMap(({ at, operationId, withdrawn = [] }) =>
+    withdrawn.map(refund => ({
+      ...refund,
+      owed: bookedAs(order, refund.at, refund.operationId),
+      ended: bookedAs(order, at, operationId),
+    })),
+  )
+
+/** All the refunds that a step made, or made due. */
+export const refundsIn = (order: Order, step: string | undefined): Refund[] =>
+  [...withdrawnIn(order), ...order.refunds].filter(({ operationId }) => operationId === step)
+
+const amountOf = (refunds: readonly Refund[]) => total(refunds.map(({ amountMinor }) => amountMinor))
+
+/** What an exchange added to the takings. For another date, the old tickets had already been deducted. */
+export const takenBy = (order: Order, { differenceMinor, lostIn }: Exchange): number =>
+  differenceMinor + amountOf(refundsIn(order, lostIn))
+
 /** Every ticket added to or removed from a paid order. */
 export function ticketEntries(order: Order): TicketEntry[] {
   const { exchanges = [], refunds } = order
@@ -156,14 +176,14 @@ export function ticketEntries(order: Order): TicketEntry[] {
   }
   for (const id of new Set([...order.operations, ...refunds.map(refund => refund.operationId)])) {
     const exchange = exchanges.find(exchange => exchange.operationId === id)
-    const parts: Refund[] = refunds.filter(refund => refund.operationId === id)
+    const parts = refundsIn(order, id)
     if (exchange) {
       const booked = bookedAs(order, exchange.at, id)
-      const gone = exchange.from.flatMap(takeBack)
+      const gone = exchange.lostIn ? [] : exchange.from.flatMap(takeBack)
       const instead = bought(
         order,
         came.get(id) ?? [],
-        total(gone.map(entry => entry.kept)) + exchange.differenceMinor,
+        total(gone.map(entry => entry.kept)) + takenBy(order, exchange),
         booked,
       )
       held.push(...instead)
@@ -173,13 +193,8 @@ export function ticketEntries(order: Order): TicketEntry[] {
       )
     } else if (parts[0]) {
       const booked = bookedAs(order, parts[0].dueSince ?? parts[0].at, id)
-      entries.push(
-        ...returned(
-          parts.flatMap(part => part.lines).flatMap(takeBack),
-          total(parts.map(part => part.amountMinor)),
-          booked,
-        ),
-      )
+      const places = exchanges.find(({ lostIn }) => lostIn === id)?.from ?? parts.flatMap(part => part.lines)
+      entries.push(...returned(places.flatMap(takeBack), amountOf(parts), booked))
     }
   }
   return entries

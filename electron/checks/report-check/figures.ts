@@ -9,9 +9,11 @@ import {
   paidOutAs,
   rateOf,
   type TicketEntry,
+  takenBy,
   ticketEntries,
   total,
   wasPaid,
+  withdrawnIn,
 } from './entries'
 import { depositEntries, goodsEntries, withoutGoods } from './goods'
 import { receivedEntries } from './received'
@@ -178,10 +180,10 @@ function bookTaken(order: Order, books: ExpectedFigures): void {
   add('overview', '', { orders: Math.sign(order.lines.length) }, sold)
   if ((order.settledBy ?? order.terminalId) !== tillElsewhere)
     add('load', String(when(sold).hour), { orders: 1 }, sold)
-  for (const { at, operationId, differenceMinor } of exchanges) {
-    const booked = bookedAs(order, at, operationId)
-    take(differenceMinor, booked)
-    add('corrections', 'Exchanges', { amount: differenceMinor }, booked)
+  for (const exchange of exchanges) {
+    const booked = bookedAs(order, exchange.at, exchange.operationId)
+    take(takenBy(order, exchange), booked)
+    add('corrections', 'Exchanges', { amount: takenBy(order, exchange) }, booked)
   }
 }
 
@@ -197,6 +199,10 @@ function bookGivenBack(order: Order, books: ExpectedFigures): void {
     if (!gross) return
     bookBusyHour(gross, booked, books)
     books.add('corrections', 'Exchanges', { amount: gross }, booked)
+  }
+  for (const { amountMinor, owed, ended } of withdrawnIn(order)) {
+    book(order, owed, { due: -amountMinor })
+    book(order, { ...ended, seller: owed.seller, till: owed.till }, { gross: -amountMinor, due: amountMinor })
   }
   for (const refund of order.refunds) {
     const { status, amountMinor, at, dueSince, operationId } = refund

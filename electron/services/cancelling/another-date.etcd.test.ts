@@ -20,7 +20,7 @@ const { venue, stored, rowOf, held, sold, reserved, otherDate, cancelled } = nig
 })
 const { openGift, giftBalance } = storedIn(venue)
 
-describe('rebooking for another date', () => {
+describe('rebooking through a gift card, before format version 6', () => {
   it('keeps the seats, name and price even if the new date costs more, and the accounts balance', async () => {
     await otherDate({}, 45_00)
     const order = await till.selling.collect(till.seller, {
@@ -91,6 +91,14 @@ describe('rebooking for another date', () => {
     expect(new Set(lines.map(line => Math.floor(line.slot / 3))).size).toBe(1)
     expect(await giftBalance('NEW')).toBe(10_00)
     expect((await stored(order)).refunds).toMatchObject([{ newGiftMinor: 10_00 }])
+  })
+
+  it('books seats that are not together only after a confirmation', async () => {
+    await otherDate({ rows: 2, blocks: [1] })
+    const request = await sold('cash', [2, 3]).then(async order => (await cancelled())(order))
+    expect((await till.cancelling.otherDates(request)).dates).toMatchObject([{ places: 'apart' }])
+    await refusedWith('NO_LIKE_PLACES', till.cancelling.rebook(cashier, request))
+    expect((await till.cancelling.rebook(cashier, { ...request, maySitApart: true })).lines).toHaveLength(2)
   })
 
   it('keeps a wheelchair place, even for a ticket that does not record its seat kind', async () => {

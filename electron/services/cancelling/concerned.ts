@@ -16,6 +16,7 @@ import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSamePlace, isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
+import { ticketIdOf } from '#shared/orders/ticket-id'
 import { waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
 import { allUnder } from '../../cluster/etcd/all-under'
@@ -208,7 +209,7 @@ function rowOf(
         areaName,
         placeLabel,
       })),
-    givenUpTickets: lost(counted.filter(loss => loss.refunds[0]?.postponedEventId)),
+    givenUpTickets: lost(counted.filter(loss => loss.isGivenUp)),
     state: isDoubleSale ? 'no-place' : stateOf(party, losses, money, endedIds),
     knowsDate:
       (hasChosen(losses.at(-1)) && (keptTickets === 0 || isPostponedOnce(party, event))) ||
@@ -227,12 +228,12 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
   ['cash', 'card'].includes(refund.method) &&
   !keyNameOf(refund.by)
 
-/** Whether the customer returned the tickets, asked for a gift card, or collected the refund. */
+/** Whether the customer returned the tickets, asked for a gift card or another date, or collected the refund. */
 const hasChosen = (loss: CancellationLoss | undefined): boolean =>
-  loss?.refunds.some(
-    refund =>
-      (refund.dueBy && refund.method === 'gift') || refund.postponedEventId || wasPaidAtWindow(refund),
-  ) ?? false
+  loss !== undefined &&
+  (loss.isGivenUp ||
+    loss.exchange !== undefined ||
+    loss.refunds.some(refund => (refund.dueBy && refund.method === 'gift') || wasPaidAtWindow(refund)))
 
 /** A customer who kept some tickets must be notified again after a second postponement or a cancellation. */
 const isPostponedOnce = ({ lines }: EventParty, { cancellation, postponement }: Event): boolean =>
@@ -269,7 +270,10 @@ function stateOf(
   if (lines.length > 0)
     return order.status === 'reserved' || order.status === 'paying' ? order.status : 'has-tickets'
   const others = losses.flatMap(loss => loss.rebookedIn ?? [])
-  if (others.length > 0) return others.every(id => endedIds.has(id)) ? 'other-date-ended' : 'other-date'
+  const exchanged = new Set(losses.flatMap(loss => loss.exchange?.from.map(ticketIdOf) ?? []))
+  if (others.some(id => !endedIds.has(id)) || keptLines(order).some(line => exchanged.has(ticketIdOf(line))))
+    return 'other-date'
+  if (others.length + exchanged.size > 0) return 'other-date-ended'
   if (money.length === 0) return 'released'
   return money.every(refund => refund.method === 'gift') ? 'gift-card' : 'paid-back'
 }

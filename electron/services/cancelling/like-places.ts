@@ -1,20 +1,21 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { unmetPrice } from '#shared/events/price-terms'
-import type { TicketLine } from '#shared/orders/order'
+import { type TicketLine, ticketsMinor } from '#shared/orders/order'
+import { bestGroups } from '#shared/selling/best-available'
 import type { PlaceSelection } from '#shared/selling/contract'
 import { slotState } from '#shared/selling/occupancy'
 import { type EventInventory, placeAt, type ReplicaState, shownState } from '../../data/replica'
-import { choose } from '../selling'
+import { choose, seatedParts } from '../selling'
 
 /** The equivalent ticket type at another performance. */
-export const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
+const likeType = ({ ticketTypes }: EventInventory, line: TicketLine) =>
   (
     [...ticketTypes.values()].find(ticketType => ticketType.value.name === line.ticketName) ??
     ticketTypes.get(line.ticketType)
   )?.value
 
 /** An imported ticket can have a price type that no performance has. In that case, fall back to the first price type. */
-export function likePriceType(inventory: EventInventory, line: TicketLine): string {
+function likePriceType(inventory: EventInventory, line: TicketLine): string {
   const { prices = [] } = likeType(inventory, line) ?? {}
   return (
     prices.find(price => price.priceType === line.priceType) ??
@@ -24,15 +25,30 @@ export function likePriceType(inventory: EventInventory, line: TicketLine): stri
 }
 
 /**
- * Builds the request for equivalent places at another performance: the same seats if all are available, otherwise the
- * best available of the same kind. Undefined if neither is possible.
+ * Builds the request for equivalent places at another performance, in the order of `lost`. If the party would be split
+ * up, it gets the dearest ticket type that has seats together and costs no more.
  */
-export function likePlaces(
+export const likePlaces: typeof ofLikeTypes = (state, inventory, lost, nowMs) => {
+  const like = ofLikeTypes(state, inventory, lost, nowMs)
+  if (like?.places !== 'apart') return like
+  const [together = like] = [...inventory.ticketTypes.values()]
+    .filter(({ value }) => value.sells.by === 'zones')
+    .map(({ value }) => lost.map(line => ({ ...line, ticketType: value.type, ticketName: value.name })))
+    .flatMap(retyped => ofLikeTypes(state, inventory, retyped, nowMs) ?? [])
+    .filter(({ places, lines }) => places !== 'apart' && ticketsMinor(lines) <= ticketsMinor(like.lines))
+    .sort((one, other) => ticketsMinor(other.lines) - ticketsMinor(one.lines))
+  return together
+}
+
+/** The same seats if all are available, otherwise the best available of the same kind. Undefined if neither is possible. */
+function ofLikeTypes(
   state: ReplicaState,
   inventory: EventInventory,
   lost: readonly TicketLine[],
   nowMs: number,
-): { places: 'same' | 'other'; wanted: PlaceSelection[]; lines: readonly TicketLine[] } | undefined {
+):
+  | { places: 'same' | 'other' | 'apart'; wanted: PlaceSelection[]; lines: readonly TicketLine[] }
+  | undefined {
   const lines = lost.map(line => ({ ...line, priceType: likePriceType(inventory, line) }))
   // Imported tickets and tickets from early releases do not record their seat kind.
   const kindOf = (line: TicketLine) => {
@@ -59,26 +75,24 @@ export function likePlaces(
       throw error
     }
   }
-  const same: PlaceSelection[] = []
+  const same = lines.flatMap(line => {
+    const type = likeType(inventory, line)
+    return type ? wantedFor(inventory, { ...line, eventId: type.eventId, ticketType: type.type }) : []
+  })
   const other: PlaceSelection[] = []
-  let areFree = true
+  let [areFree, isApart] = [true, false]
   for (const type of new Set(lines.map(line => likeType(inventory, line)))) {
     if (!type) return undefined
     const own = lines.filter(line => likeType(inventory, line) === type)
     const of = { eventId: type.eventId, ticketType: type.type }
     if (type.sells.by === 'area') {
-      const any = own.map(({ priceType }): PlaceSelection => ({ pick: 'any', ...of, count: 1, priceType }))
-      same.push(...any)
-      other.push(...any)
+      other.push(...own.map(line => wantedFor(inventory, { ...line, ...of })))
       continue
     }
     const accessible = own.filter(line => kindOf(line) === 'wheelchair').length
     areFree &&= own.every(isFree)
-    same.push(
-      ...own.map(
-        ({ areaId, slot, priceType }): PlaceSelection => ({ pick: 'slot', ...of, areaId, slot, priceType }),
-      ),
-    )
+    const request = { count: own.length, zones: type.sells.zones, wheelchairs: accessible, most: 1 }
+    isApart ||= bestGroups(seatedParts(state, inventory, of, { taken: [] }), request)[0]?.pieces !== 1
     other.push({
       pick: 'best',
       ...of,
@@ -105,7 +119,7 @@ export function likePlaces(
   )
   const wanted = lines.flatMap(line => wantedOf.get(line) ?? [])
   const seated = linesFor(wanted)
-  return seated && { places: 'other', wanted, lines: seated }
+  return seated && { places: isApart ? 'apart' : 'other', wanted, lines: seated }
 }
 
 const kindsInTurn = (kind: string): number => (kind === 'wheelchair' ? 0 : kind === 'companion' ? 1 : 2)

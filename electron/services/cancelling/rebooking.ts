@@ -1,17 +1,16 @@
 import { newId } from '#shared/base/ids'
 import { language } from '#shared/base/language'
-import { type CancellationLoss, lossesAt, unplaced } from '#shared/cancelling/called-off'
+import { type CancellationLoss, creditIn, lossesAt, unplaced } from '#shared/cancelling/called-off'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { amountOf } from '#shared/drawers/figures'
 import { salesEndMs } from '#shared/events/event'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { nameOn, refundableMinor } from '#shared/orders/order-rules'
-import type { EventInventory } from '../../data/replica'
+import { feesBorneMinor, nameOn, refundableMinor } from '#shared/orders/order-rules'
 import { found } from '../../terminal/edit-record'
-import { otherDatesOf, readOrder, readOrders } from '../orders'
+import { otherDatesOf, readOrder, readOrders, storesEntries } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
-import { likePlaces, likePriceType, likeType } from './like-places'
+import { likePlaces } from './like-places'
 import { type CancellationDependencies, readEvent } from './parts'
 
 type OtherDatesInput = Input<'cancelling', 'otherDates'>
@@ -43,9 +42,10 @@ export async function otherDates(parts: CancellationDependencies, asked: OtherDa
 }
 
 /**
- * Holds the new places, moves the money to a gift card, and pays for the places with that card. If this is interrupted at
- * any point, the customer has either the money or the tickets, and the next call resumes.
- * @returns the new order
+ * Holds the new places, and exchanges the lost tickets for them. Before format version 6, it instead moves the money to
+ * a gift card, and pays for a new order with that card. If this is interrupted at any point, the customer has either the
+ * money or the tickets, and the next call resumes.
+ * @returns the order that has the new tickets
  */
 export async function rebook(
   parts: CancellationDependencies,
@@ -55,6 +55,14 @@ export async function rebook(
   const { selling, connection, replica, clock } = parts
   const { orderId, lostIn, toEventId, code } = step
   const { event, order, loss } = await readLoss(parts, step)
+  if (loss.exchange) {
+    // If this till never received the response, it has yet to print and email the tickets.
+    const { operationId } = loss.exchange
+    const isOwn = order.steps?.some(
+      done => done.operationId === operationId && done.terminalId === parts.terminalId,
+    )
+    return (isOwn && (await selling.settleStep({ orderId, operationId }))) || order
+  }
   // The user who cancelled or postponed the performance implicitly approved keeping the original prices.
   const by = { ...cashier, approvedBy: (event.cancellation ?? event.postponement)?.by }
   const collected = (made: Order, paidFrom: Order) =>
@@ -62,7 +70,7 @@ export async function rebook(
       ? selling.collect(by, {
           orderId: made.orderId,
           operationId: newId(),
-          payments: creditIn(paidFrom, lostIn, made.totalMinor),
+          payments: paymentsFrom(paidFrom, lostIn, made.totalMinor),
         })
       : made
   const begun = loss.rebookedIn && (await madeOrGivenUp(parts, loss.rebookedIn))
@@ -73,12 +81,19 @@ export async function rebook(
     'event',
     toEventId,
   )
-  const { wanted } = likePlaces(replica.state, to.inventory, loss.lines, clock.now()) ?? {}
-  if (!wanted) throw new Refusal('NO_LIKE_PLACES', {})
+  const { wanted, places } = likePlaces(replica.state, to.inventory, loss.lines, clock.now()) ?? {}
+  if (!wanted || (places === 'apart' && !step.maySitApart)) throw new Refusal('NO_LIKE_PLACES', {})
   const sale = { basketId: newId(), orderId: newId() }
   try {
     let basket = await selling.hold(by, { ...sale, wanted })
-    for (const [priceMinor, lines] of dearerThanPaid(to.inventory, basket.stored.lines, order, loss))
+    if (storesEntries(replica.state) && isExchangeable(order, loss))
+      return await selling.exchangeLost(by, {
+        orderId,
+        operationId: newId(),
+        lostIn,
+        basketId: sale.basketId,
+      })
+    for (const [priceMinor, lines] of dearerThanPaid(basket.stored.lines, order, loss))
       basket = await selling.reprice(by, {
         basketId: sale.basketId,
         operationId: newId(),
@@ -107,7 +122,8 @@ export async function rebook(
     }
     const named = { customerName: nameOn(order)?.slice(0, 80), customerPhone: order.customerPhone }
     if (!named.customerName && !named.customerPhone)
-      return (await selling.commit(by, { ...guest, payments: creditIn(credited, lostIn, costsMinor) })).order
+      return (await selling.commit(by, { ...guest, payments: paymentsFrom(credited, lostIn, costsMinor) }))
+        .order
     // An order stores a name, and can be found by that name, only if it starts as a reservation.
     const until = new Date(salesEndMs(to.event)).toISOString()
     return await collected((await selling.reserve(by, { ...guest, ...named, until })).order, credited)
@@ -128,40 +144,27 @@ async function madeOrGivenUp(
 }
 
 /** The new tickets that cost more than the old ones, grouped by the price originally paid. */
-function dearerThanPaid(
-  inventory: EventInventory,
-  held: readonly TicketLine[],
-  order: Order,
-  loss: CancellationLoss,
-) {
-  const left = [...loss.lines]
+function dearerThanPaid(held: readonly TicketLine[], order: Order, loss: CancellationLoss) {
   const byPaid = new Map<number, TicketLine[]>()
-  for (const line of held) {
-    const at = left.findIndex(
-      old =>
-        likePriceType(inventory, old) === line.priceType &&
-        likeType(inventory, old)?.type === line.ticketType,
-    )
-    const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, left.splice(at, 1))
+  for (const [n, line] of held.entries()) {
+    const paidMinor = unplaced(order)[0]?.priceMinor ?? refundableMinor(order, loss.lines.slice(n, n + 1))
     if (line.priceMinor > paidMinor) byPaid.set(paidMinor, [...(byPaid.get(paidMinor) ?? []), line])
   }
   return byPaid
 }
 
-/** Pays from the gift cards that received the refund for the lost tickets. A card issued for that refund is used first. */
-function creditIn(
-  { refunds }: Order,
+const paymentsFrom = (
+  order: Order,
   lostIn: string,
   sumMinor: number,
-): Input<'selling', 'commit'>['payments'] {
-  if (sumMinor <= 0) return [{ method: 'cash', amountMinor: 0, tenderedMinor: 0 }]
-  let leftMinor = sumMinor
-  return refunds
-    .filter(refund => refund.operationId === lostIn && refund.method === 'gift')
-    .sort((one, other) => Number(other.status === 'paid') - Number(one.status === 'paid'))
-    .flatMap(({ reference: code = '', amountMinor: atMostMinor }) => {
-      const amountMinor = Math.min(leftMinor, atMostMinor)
-      leftMinor -= amountMinor
-      return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor }] : []
-    })
-}
+): Input<'selling', 'commit'>['payments'] =>
+  sumMinor > 0 ? creditIn(order, lostIn, sumMinor) : [{ method: 'cash', amountMinor: 0, tenderedMinor: 0 }]
+
+/**
+ * A manual ticket without a place has nothing to exchange. Nor is an exchange possible if the refund was less than the
+ * tickets cost, which can happen after an exchange by an early release.
+ */
+const isExchangeable = (order: Order, { lines, refunds, rebookedIn }: CancellationLoss): boolean =>
+  !rebookedIn &&
+  amountOf(refunds) === refundableMinor(order, lines) + feesBorneMinor(order, lines) &&
+  order.lines.length > 0

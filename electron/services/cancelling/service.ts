@@ -1,6 +1,7 @@
 import { lossesAt } from '#shared/cancelling/called-off'
 import { isRefusal } from '#shared/contract/refusals'
 import type { ProcedureName, Service } from '#shared/contract/service'
+import { owedIn } from '#shared/orders/gift-credit'
 import { readOrders } from '../orders'
 import type { Approved } from '../selling'
 import { markRung } from './calls'
@@ -34,7 +35,7 @@ export function createCancelling(parts: CancellationDependencies): Cancelling {
     onRebooked: listener => void afterRebooking.push(listener),
     async rebook(by, step) {
       const made = await rebook(parts, by, step)
-      for (const listener of afterRebooking)
+      for (const listener of made.orderId === step.orderId ? [] : afterRebooking)
         await listener(by, { orderId: made.orderId, earlierId: step.orderId })
       return made
     },
@@ -47,7 +48,7 @@ export function createCancelling(parts: CancellationDependencies): Cancelling {
       const paidBefore: string[] = []
       for (const { order } of await readOrders(connection, orderIds)) {
         const { orderId } = order
-        const lostIn = lossesAt(order, event).map(loss => loss.operationId)
+        const lostIn = lossesAt(order, event).flatMap(loss => loss.refunds.map(owedIn))
         try {
           await selling.paidByBank(by, {
             orderId,

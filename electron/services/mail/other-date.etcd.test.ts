@@ -3,17 +3,20 @@ import { newId } from '#shared/base/ids'
 import { cancellingStep } from '#shared/cancelling/called-off'
 import { chosen, firstOf, startFoyer } from '../../tools/testing/foyer'
 import { hallTicket, openHall } from '../../tools/testing/hall'
+import { account } from '../../tools/testing/mail-server'
+import { startProvider } from '../../tools/testing/mail-server/provider'
 import { cash } from '../../tools/testing/terminal'
-import { typedAddressOf } from './order-address'
 
 const [eventId, toEventId] = ['friday', 'saturday']
 const address = 'walk@example.test'
 
-it('emails rebooked tickets once to the typed address, keeps that address on the new order, and sends no refund notice', async () => {
+it('emails the tickets for another date once, and shows them at the kiosk without a refund', async () => {
   await using foyer = await startFoyer(async keys => {
     for (const id of [eventId, toEventId]) await openHall(keys, { eventId: id, rows: 1, blocks: [2] })
   })
-  const { staff, keys } = foyer
+  using provider = await startProvider()
+  const { staff } = foyer
+  await staff.mail.setServer({ operationId: newId(), server: provider.settings, password: account.password })
   const guest = foyer.guest({ at: 'network', address: '10.0.0.1' })
   const { areaId, ticketType, priceMinor } = hallTicket
   const wanted = [{ pick: 'slot' as const, eventId, areaId, slot: 0, ticketType, priceType: 'adult' }]
@@ -36,12 +39,13 @@ it('emails rebooked tickets once to the typed address, keeps that address on the
     lostIn: cancellingStep(cancellation, orderId),
   }
   await staff.cancelling.rebook(request)
-  const { orderId: made } = await staff.cancelling.rebook(request)
-  expect((await firstOf(staff.mail.ofOrder({ orderId: made }))).messages).toMatchObject([
-    { kind: 'order', address },
-  ])
-  expect(await typedAddressOf(keys, made)).toBe(address)
+  await staff.cancelling.rebook(request)
+  const replaced = async () =>
+    (await firstOf(staff.mail.ofOrder({ orderId }))).messages.filter(
+      ({ kind }) => kind === 'tickets-replaced',
+    )
+  await expect.poll(replaced).toMatchObject([{ address, state: 'sent' }])
 
   const shown = await guest.window.find({ codes: [code] })
-  expect(shown).toMatchObject({ givenBackMinor: 0, newGiftMinor: 0, otherDateMinor: priceMinor })
+  expect(shown).toMatchObject({ givenBackMinor: 0, dueBack: [], lines: [{ eventId: toEventId }] })
 })

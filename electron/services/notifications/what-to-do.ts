@@ -52,20 +52,20 @@ export function whatToDo(
     // The cancellation has not been applied to this order yet.
     const kept = keptLines(order).filter(line => line.eventId === event.eventId)
     if (kept.length > 0 && order.status !== 'sold') return { facts: [text.unsettled(order.number)] }
-    const refunds = lossesAt(order, event)
-      .flatMap(loss => loss.refunds)
-      .filter(isSomething)
+    const losses = lossesAt(order, event)
+    const refunds = losses.flatMap(loss => loss.refunds).filter(isSomething)
     const paid = refunds.filter(refund => refund.status !== 'due')
     const due = [
       ...refunds.filter(refund => refund.status === 'due'),
       { amountMinor: kept.length > 0 ? calledOffMinor(order, kept) : 0 },
     ].filter(isSomething)
     const facts = paid.length > 0 ? [text.ofOrder(order.number, ways(order, paid).join(' '))] : []
+    if (losses.some(loss => loss.exchange)) facts.push(text.ofOrder(order.number, text.exchanged))
     const deposit = { amountMinor: order.status === 'reserved' ? depositedMinor(order) : 0 }
     const nothingDue = isSomething(deposit)
       ? text.depositStays(order.number, money(order, [deposit]))
       : text.nothingPaid(order.number)
-    if (due.length === 0) return { facts: paid.length > 0 ? facts : [nothingDue] }
+    if (due.length === 0) return { facts: facts.length > 0 ? facts : [nothingDue] }
     const byAgency = amountOf(dueFromThirdParty(order).filter(refund => refunds.includes(refund)))
     if (byAgency === amountOf(due))
       return {

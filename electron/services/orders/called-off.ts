@@ -24,7 +24,7 @@ export async function calledOffIn(
       order.status === 'reserved' && !event.cancellation && forOldDate(order, event).length > 0
     if (lines.length > 0 || isReserved)
       postponed.push({ ...about, lines: lines.map(line => tickets.indexOf(line)) })
-    for (const loss of lossesAt(order, event)) {
+    for (const loss of lossesAt(order, event).filter(({ exchange }) => !exchange)) {
       const next = loss.rebookedIn ? orderIn(await connection.get(orderKey(loss.rebookedIn))) : undefined
       losses.push({
         ...about,

@@ -22,7 +22,12 @@ export async function asFirstPaid(connection: Connection, order: Order): Promise
 async function paymentsBehind(connection: Connection, order: Order, payment: Payment): Promise<Payment[]> {
   const code = payment.method === 'gift' && payment.reference
   const earlier = code ? await orderOfCard(connection, code) : undefined
-  if (!earlier?.rebooked?.some(rebooking => rebooking.orderId === order.orderId)) return [payment]
+  // The customer took a gift card for this order's refund, and then chose another date after all.
+  const isOwn =
+    earlier?.orderId === order.orderId &&
+    order.exchanges?.some(({ lostIn, operationId }) => lostIn && payment.paymentId.startsWith(operationId))
+  if (!earlier || !(isOwn || earlier.rebooked?.some(({ orderId }) => orderId === order.orderId)))
+    return [payment]
   const isOfCard = (payment: Pick<Payment, 'method' | 'reference'>) =>
     payment.method === 'gift' && payment.reference === code
   const carried = earlier.refunds
@@ -30,8 +35,9 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     .flatMap(refund => (refund.dueBy ? { method: owedBy(refund), amountMinor: refund.amountMinor } : []))
   const spent = order.payments.filter(isOfCard)
   // A card that has paid for more than the transferred amount has become an ordinary gift card.
-  if (amountOf(spent) - amountOf(order.refunds.filter(isOfCard)) > amountOf(carried)) return [payment]
-  const { payments } = await asFirstPaid(connection, earlier)
+  const spentMinor = amountOf(spent) - (isOwn ? 0 : amountOf(order.refunds.filter(isOfCard)))
+  if (spentMinor > amountOf(carried)) return [payment]
+  const { payments } = isOwn ? order : await asFirstPaid(connection, earlier)
   let skipMinor = amountOf(spent.slice(0, spent.indexOf(payment)))
   let leftMinor = payment.amountMinor
   return carried.flatMap(({ method, amountMinor: carriedMinor }, n) => {

@@ -41,10 +41,13 @@ export function stepPaper(order: Order, operationId: string): StepPrintout {
   )
   const money = [...payments.filter(({ status }) => status === 'captured'), ...refunds]
   const gifts = creditsOf(order, refunds)
+  const exchange = order.exchanges?.find(exchange => exchange.operationId === operationId)
+  // As with the sale, the tickets for another date wait until they are collected.
+  const isForCollection = exchange?.lostIn && order.isForCollection
   return {
     ...(gifts.length > 0 && { gifts }),
     isSale: isAction(mark?.action, 'sale') && hasValidTickets(order),
-    lines: linesAt(order, order.exchanges?.find(exchange => exchange.operationId === operationId)?.to ?? []),
+    lines: linesAt(order, (!isForCollection && exchange?.to) || []),
     isDeposit: payments.some(({ takenIn }) => takenIn !== undefined),
     isRefund: refunds.some(refund => refund.amountMinor > 0) && !isAction(mark?.action, 'exchange'),
     hasReceipt: money.length > 0,

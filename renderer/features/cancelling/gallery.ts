@@ -94,6 +94,12 @@ function postponedDoubleSale({ answers }: Recording) {
   view.postponed = [{ eventId, name, start, lines: [0] }]
 }
 
+function otherDate(places: string, numbers: number[]) {
+  const seats = numbers.map(seat => ({ areaName: 'Stalls centre', placeLabel: `Row G, seat ${seat}` }))
+  const date = { eventId: 'later', start: '2026-03-20T19:30:00.000Z', places, seats }
+  return { 'cancelling.otherDates': { dates: [date] } }
+}
+
 export const states: Record<string, GalleryState> = {
   'cancelling/asking': {
     path: '/tonight/:seated/cancel',
@@ -144,20 +150,16 @@ export const states: Record<string, GalleryState> = {
   'cancelling/other-date': {
     path: '/orders/:order',
     change: moneyDue,
-    answers: {
-      'cancelling.otherDates': {
-        dates: [
-          {
-            eventId: 'later',
-            start: '2026-03-20T19:30:00.000Z',
-            places: 'other',
-            seats: [7, 8, 9].map(seat => ({ areaName: 'Stalls centre', placeLabel: `Row G, seat ${seat}` })),
-          },
-        ],
-      },
-    },
+    answers: otherDate('other', [7, 8, 9]),
     keys: ['Alt+o'],
     shows: () => '7–9',
+  },
+  'cancelling/other-date-apart': {
+    path: '/orders/:order',
+    change: moneyDue,
+    answers: otherDate('apart', [2, 9, 15]),
+    keys: ['Alt+o'],
+    shows: ({ cancellingText }) => cancellingText.window.places.apart,
   },
   'cancelling/clash': {
     path: '/orders/:order',

@@ -154,11 +154,15 @@ export const cancellingText: Catalogue['cancellingText'] = {
     date: 'Termin',
     dayOfMonth: 'Oder den Tag des Monats eingeben',
     notThatDay: 'An diesem Tag gibt es keinen Termin mit Plätzen.',
-    places: { same: 'Dieselben Plätze', other: 'Andere Plätze' },
+    places: { same: 'Dieselben Plätze', other: 'Andere Plätze', apart: 'Getrennte Plätze' },
+    sitApart: seats => `Diese Plätze liegen nicht nebeneinander: ${seats}. Ist der Gast einverstanden?`,
     wheelchair: place => `${place} ist ein Rollstuhlplatz`,
     book: when => `${when} buchen`,
     hasThatDate: 'Die Bestellung hat diesen Termin schon',
-    samePrice: 'Der Gast zahlt nichts dazu. Ist der Termin günstiger, kommt der Rest auf eine Geschenkkarte.',
+    samePrice: isExchange =>
+      `Der Gast zahlt nichts dazu. Ist der Termin günstiger, ${isExchange ? 'bleibt der Rest zu erstatten' : 'kommt der Rest auf eine Geschenkkarte'}.`,
+    exchanged: isForCollection =>
+      `Die Tickets sind umgetauscht. Es ist nichts zu zahlen.${isForCollection ? ' Sie wurden nicht gedruckt, weil die Bestellung zur Abholung hinterlegt ist.' : ''}`,
     noDate:
       'Diese Produktion hat keinen anderen Termin im Verkauf. Eine Geschenkkarte gilt für jede Veranstaltung.',
     noPlaces:

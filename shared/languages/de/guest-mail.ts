@@ -34,6 +34,7 @@ export const guestMailText: Catalogue['guestMailText'] = {
   thanksForDonation: amount => `Herzlichen Dank für Ihre Spende von ${amount}.`,
   wasDonation: 'Das ist Ihre Spende.',
   donationBack: amount => `Darin ist Ihre Spende von ${amount} enthalten.`,
+  exchanged: 'Ihre Tickets wurden auf einen anderen Termin umgetauscht.',
   otherDate: amount => `${amount} wurden für Ihren anderen Termin gutgeschrieben.`,
   returned: kept =>
     `Die erstatteten Tickets gelten nicht mehr.${kept > 0 ? ` In diesem Auftrag haben Sie noch ${tickets(kept)}.` : ''}`,

@@ -165,12 +165,15 @@ export const cancellingText = {
     date: 'Date',
     dayOfMonth: 'Or type the day of the month',
     notThatDay: 'No performance on that day has seats available.',
-    places: { same: 'The same seats', other: 'Other seats' },
+    places: { same: 'The same seats', other: 'Other seats', apart: 'Seats not together' },
+    sitApart: (seats: string) => `These seats are not together: ${seats}. Does the customer accept them?`,
     wheelchair: (place: string) => `${place} is a wheelchair space`,
     book: (when: string) => `Book ${when}`,
     hasThatDate: 'This order already includes this date',
-    samePrice:
-      'There is nothing more to pay. If the new date is cheaper, the difference goes on a gift card.',
+    samePrice: (isExchange: boolean) =>
+      `There is nothing more to pay. If the new date is cheaper, the difference ${isExchange ? 'is still due as a refund' : 'goes on a gift card'}.`,
+    exchanged: (isForCollection: boolean) =>
+      `The tickets have been exchanged. There is nothing to pay.${isForCollection ? ' They were not printed, because the order is for collection.' : ''}`,
     noDate: 'This production has no other date on sale. A gift card can be used for any event.',
     noPlaces: 'No other date has similar seats. Refund to a gift card, then choose seats at the counter.',
     rebooked: (number: string, restMinor: number, currency: string) =>

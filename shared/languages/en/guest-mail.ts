@@ -35,6 +35,7 @@ export const guestMailText = {
   thanksForDonation: (amount: string) => `Thank you very much for your donation of ${amount}.`,
   wasDonation: 'This is a refund of your donation.',
   donationBack: (amount: string) => `This includes your donation of ${amount}.`,
+  exchanged: 'Your tickets have been exchanged for another date.',
   otherDate: (amount: string) => `${amount} has been put towards your tickets for the new date.`,
   returned: (kept: number) =>
     `The refunded tickets are no longer valid.${kept > 0 ? ` You still have ${tickets(kept)} in this order.` : ''}`,

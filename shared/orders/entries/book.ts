@@ -12,6 +12,7 @@ import { ticketLinesOf } from './ticket-lines'
 export type Occasion = Pick<OrderEntry, 'step' | 'at'>
 
 type Subject = Pick<OrderEntry, 'ticket' | 'item' | 'refund'>
+type Freed = Pick<OrderEntry, 'amountMinor' | 'funding'>
 type Amounts = Pick<Worth, 'paidMinor'> & Partial<Worth>
 
 /** The rules for turning what happens to an order into entries. Each method appends to `entries`. */
@@ -83,23 +84,14 @@ export class OrderBook {
   }
 
   /** Each new ticket takes over the funding of the ticket at the same position. A surplus comes from the latest payment. */
-  exchange(
-    when: Occasion,
-    { operationId, from, differenceMinor }: Exchange,
-    to: readonly TicketLine[],
-  ): void {
-    const gone = from.map(line => this.balances.held.get(ticketIdOf(line)))
-    const freed = this.balances.fundingOf(from.map(ticketIdOf))
-    for (const [n, line] of from.entries()) {
-      const worth = worthIn(gone[n])
-      const taxMinor = -(this.ticketTax(line, -worth.paidMinor) ?? -worth.taxMinor)
-      const ticket = ticketIdOf(line)
-      this.move(when, { ticket }, 'ticket', 'credit', { ...worth, taxMinor }, gone[n]?.funding ?? {})
-    }
+  exchange(when: Occasion, exchange: Exchange, to: readonly TicketLine[]): void {
+    const { operationId, from, differenceMinor, lostIn } = exchange
+    const gone = from.map(line => (lostIn ? this.withdraw(when, line, exchange) : this.giveUp(when, line)))
+    const freed = gone.reduce<Funding>((all, { funding }) => addFunding(all, funding), {})
     for (const refund of this.order.refunds)
       if (refund.operationId === operationId)
         this.refund(when, refund, {}, { paidMinor: refund.amountMinor }, freed, this.paymentIds.toReversed())
-    const goneMinor = sum(gone.map(entry => entry?.amountMinor ?? 0))
+    const goneMinor = sum(gone.map(({ amountMinor }) => amountMinor))
     const worths = worthOf(this.order, to, goneMinor + differenceMinor)
     const inherited = worths.map(({ paidMinor }, n) =>
       this.take(freed, paidMinor, this.paymentIds, within(gone[n]?.funding ?? {}, freed)),
@@ -173,6 +165,31 @@ export class OrderBook {
       paidMinor += sign * entry.amountMinor
     }
     if (paidMinor > 0) this.move(when, { refund }, 'due', 'refunded', { paidMinor }, funding)
+  }
+
+  /** Frees the money that paid for a ticket in an exchange. */
+  private giveUp(when: Occasion, line: TicketLine): Freed {
+    const ticket = ticketIdOf(line)
+    const sold = this.balances.held.get(ticket)
+    const [worth, funding] = [worthIn(sold), sold?.funding ?? {}]
+    const taxMinor = -(this.ticketTax(line, -worth.paidMinor) ?? -worth.taxMinor)
+    this.move(when, { ticket }, 'ticket', 'credit', { ...worth, taxMinor }, funding)
+    return { amountMinor: worth.paidMinor, funding }
+  }
+
+  /** Frees the money that is due for a returned ticket. The amount also includes any part that was already refunded. */
+  private withdraw(when: Occasion, line: TicketLine, { lostIn, withdrawn = [] }: Exchange): Freed {
+    const ticket = ticketIdOf(line)
+    const parts = this.entries.filter(
+      entry => entry.step === lostIn && entry.ticket === ticket && entry.refund,
+    )
+    const freed: Funding = {}
+    for (const { refund, amountMinor: paidMinor, funding } of parts) {
+      if (!withdrawn.some(({ refundId }) => refundId === refund)) continue
+      this.move(when, { ticket, refund }, 'due', 'credit', { paidMinor }, funding)
+      addFunding(freed, funding)
+    }
+    return { amountMinor: sum(parts.map(({ amountMinor }) => amountMinor)), funding: freed }
   }
 
   private hasRefund(refund: string): boolean {

@@ -223,7 +223,7 @@ describe('a refund that is due', () => {
     expect(await payers()).toEqual([undefined])
   })
 
-  it('becomes the venue’s to pay after a rebooking, and the bank list names the shop that took the payment', async () => {
+  it('is withdrawn by an exchange for another date, and is the shop’s to pay if that date is cancelled too', async () => {
     const { cancelling } = venue.till.admin
     const [first, second] = [await openShop(venue.till), await openShop(venue.till)]
     const sold = await first.order(1, {
@@ -238,9 +238,23 @@ describe('a refund that is due', () => {
       toEventId: second.eventId,
       code: 'ANOTHER',
     })
+    expect((await first.call(`GET /orders/${sold.orderId}`)).body).toMatchObject({
+      totalMinor: 9_00,
+      returnedMinor: 0,
+      dueBackMinor: 0,
+      tickets: [{ eventId: second.eventId }],
+      returnedTickets: [],
+      payments: [{ method: 'card' }],
+      refunds: [],
+    })
+    expect((await first.call(`POST /orders/${sold.orderId}/refunds`, { refundId })).body.code).toBe('NOT_DUE')
     await second.cancelEvent()
     const [due] = (await cancelling.concerned({ eventId: second.eventId })).parties[0]?.money ?? []
-    expect([due?.state, due?.shop, due?.reference]).toEqual(['due', undefined, `${first.key.name}: pi_5`])
+    expect([due?.state, due?.shop, due?.reference]).toEqual([
+      'due',
+      first.key.name,
+      `${first.key.name}: pi_5`,
+    ])
   })
 
   it('cannot be paid by the shop if the counter took the payment or has started refunding it', async () => {

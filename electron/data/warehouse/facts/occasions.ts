@@ -3,6 +3,7 @@ import { isCalledOff, isCancellingStep } from '#shared/cancelling/called-off'
 import { isAction } from '#shared/contract/actions'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { Order, OrderStep } from '#shared/orders/order'
+import { refundsEver } from '#shared/orders/order-rules'
 
 export type MomentOf = (at: number) => VenueMoment
 
@@ -35,7 +36,7 @@ export const sellerOf = (order: Order, step: OrderStep | undefined) =>
 /** Why the step with this id moved tickets or money. */
 export function causeOf(order: Order, operationId: string | undefined) {
   if (order.exchanges?.some(exchange => exchange.operationId === operationId)) return 'exchange'
-  const refund = order.refunds.find(refund => refund.operationId === operationId)
+  const refund = refundsEver(order).find(refund => refund.operationId === operationId)
   if (!refund) return 'sale'
   if (refund.postponedEventId && order.lines.length === 0) return 'refund'
   if (isCalledOff(order, refund)) return refund.postponedEventId ? 'postponement' : 'cancellation'

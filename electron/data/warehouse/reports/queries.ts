@@ -266,9 +266,12 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     ORDER BY hour`,
   corrections: `
     -- A returned ticket counts where its money does: as due back until that is paid. Without money, it counts nowhere.
+    -- An exchange has another cause if it withdraws the refund for a cancelled or postponed performance.
     , returned AS (
-        SELECT -sum(quantity) AS tickets, -sign(sum(due_minor)) AS owed, sum(paid_minor) AS paid
-        FROM chosen WHERE movement = 'refund' GROUP BY order_id, event_id, area_id, slot)
+        SELECT -sum(quantity) FILTER (movement = 'refund') AS tickets, -sign(sum(due_minor)) AS owed,
+          sum(paid_minor) FILTER (movement = 'refund') AS paid
+        FROM chosen WHERE movement = 'refund' OR (movement = 'exchange' AND cause <> 'exchange')
+        GROUP BY order_id, event_id, area_id, slot)
     SELECT 'Discounts and vouchers', coalesce(sum(quantity) FILTER (discount_minor <> 0), 0), -coalesce(sum(discount_minor), 0) FROM chosen
     UNION ALL SELECT 'Comps, at list price', coalesce(sum(quantity), 0), -coalesce(sum(listed_minor), 0) FROM chosen WHERE is_comp
     UNION ALL SELECT 'Given back', coalesce(sum(tickets - owed) FILTER (paid <> 0 OR owed <> 0), 0), coalesce(sum(paid), 0) FROM returned

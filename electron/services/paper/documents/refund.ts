@@ -57,6 +57,9 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
   const elsewhereMinor = amountOf(refunds.filter(refund => refund.receipt !== last.receipt))
   const due = refunds.filter(({ status }) => status === 'due')
   const isFirst = given.find(isOfSteps)?.receipt === last.receipt
+  // After an exchange for another date, the old tickets' tax is in the step that returned them.
+  for (const { lostIn } of order.exchanges?.filter(isOfSteps) ?? [])
+    if (lostIn) flows.push(...flowsOf(order).filter(flow => flow.operationId === lostIn))
   const taxes = new Map<string, number>()
   for (const { tax, taxMinor } of [
     ...flows.map(({ line, worth }) => ({ tax: taxOn(line, order), taxMinor: worth.taxMinor })),

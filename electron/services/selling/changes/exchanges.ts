@@ -7,6 +7,7 @@ import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
 import { doorIdOf, inPairs, succeeding } from '#shared/orders/ticket-id'
 import { waysBack } from '#shared/orders/way-back'
+import { sum } from '#shared/orders/worth'
 import { besideCards } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/etcd/model'
 import { remove } from '../../../cluster/etcd/txn'
@@ -60,9 +61,7 @@ export function exchangePlan(
     const given = pairs.from
     const taken = succeeding(order, given, pairs.to)
     requirePricesMet([...staying, ...taken], kept)
-    const exchangedBefore = (order.exchanges ?? []).reduce((sum, one) => sum + tickets(one), 0)
-    if (exchangedBefore + tickets({ from: given, to: taken }) > exchangedAtMost)
-      throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.exchangesOfOrder(), limit: exchangedAtMost })
+    requireRoom(order, { from: given, to: taken })
     const account = withLinesInstead(order, given, withNewPaper(order, taken))
     const differenceMinor = account.totalMinor - order.totalMinor
     requireLeft(order, -differenceMinor)
@@ -99,9 +98,12 @@ export function exchangePlan(
   }
 }
 
-/** The size of an exchange: the number of tickets returned or issued, whichever is greater. */
-const tickets = ({ from, to }: { from: readonly unknown[]; to: readonly unknown[] }) =>
-  Math.max(from.length, to.length)
+/** The size of an exchange is the number of tickets returned or issued, whichever is greater. @throws Refusal `LIMIT_EXCEEDED` */
+export function requireRoom({ exchanges = [] }: Order, next: { from: unknown[]; to: unknown[] }): void {
+  const sizes = [...exchanges, next].map(({ from, to }) => Math.max(from.length, to.length))
+  if (sum(sizes) > exchangedAtMost)
+    throw new Refusal('LIMIT_EXCEEDED', { name: coded.thing.exchangesOfOrder(), limit: exchangedAtMost })
+}
 
 /** The basket whose places the order takes over. */
 export function basketOf(baskets: OpenBaskets, basket: OpenBasket): Other {

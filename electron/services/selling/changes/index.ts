@@ -32,6 +32,7 @@ import { depositPlan } from './deposits'
 import { exchangePlan, swapPlan } from './exchanges'
 import { returnCreditPlan } from './gift-credit'
 import { cancelInvoicePlan } from './invoices'
+import { otherDatePlan } from './other-date'
 import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
@@ -62,6 +63,8 @@ export interface OrderChanges
    */
   giveUp(by: Approved, step: StepId & { event: Event; places: readonly Place[] }): Promise<Order>
   toGiftCard(by: Approved, step: StepId & NewGiftCard): Promise<Order>
+  /** Exchanges the tickets that a cancellation or postponement returned for those in a basket. */
+  exchangeLost(by: Approved, step: StepId & { lostIn: string; basketId: string }): Promise<Order>
   beginRebooking(by: Approved, step: StepId & Rebooking): Promise<Order>
   paidByBank(by: Approved, step: StepId & BankPayment): Promise<Order>
   paidByAgency(by: Approved, step: StepId & Pick<BankPayment, 'lostIn'>): Promise<Order>
@@ -145,6 +148,10 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     exchange: (by, { basketId, ...step }) =>
       changeWithBasket('exchange', by, step, basketId, basket =>
         exchangePlan(connection, by, baskets, { ...step, basket }),
+      ),
+    exchangeLost: (by, { basketId, lostIn, ...step }) =>
+      changeWithBasket('exchange', by, step, basketId, basket =>
+        otherDatePlan(connection, by, baskets, { lostIn, basket }),
       ),
     changeReservation: (by, { basketId, ...step }) =>
       basketId === undefined

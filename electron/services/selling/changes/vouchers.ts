@@ -64,6 +64,23 @@ export async function vouchersFreed(connection: Connection, before: Order, after
   )
 }
 
+/**
+ * Counts the voucher uses again for an order that is getting tickets back. If a voucher has since been deleted or used
+ * up, the customer keeps the discount, but without its code.
+ */
+export async function vouchersUsedAgain(connection: Connection, order: Order): Promise<Discounted> {
+  const found: Discounted = { discounts: [], others: [] }
+  if (codesOf(order).length > 0) return { ...found, discounts: order.discounts }
+  for (const { code, ...discount } of order.discounts) {
+    const kv = code ? await connection.get(keyspace.voucher.key(code)) : undefined
+    const voucher = kv && keyspace.voucher.edit(kv)
+    const isLeft = kv && voucher && voucher.uses < (voucher.maxUses ?? Number.POSITIVE_INFINITY)
+    if (isLeft) found.others.push(counted(kv, voucher, 1))
+    found.discounts.push(isLeft ? { ...discount, code } : discount)
+  }
+  return found
+}
+
 function counted(kv: KeyValue, voucher: Voucher, by: 1 | -1): Other {
   const after = { ...voucher, uses: Math.max(0, voucher.uses + by) }
   return {

@@ -19,16 +19,19 @@ export function postponementViolations(
   })
 }
 
-/** Checks that at most one order replaces the tickets that a step removed, and that every successful attempt returns it. */
+/** Checks that the tickets that a step removed are replaced at most once, and that every successful attempt returns their order. */
 export function rebookingViolations(
   attempts: readonly ChaosAttempt[],
   world: ChaosKeyspace,
 ): ChaosViolation[] {
   const made = new Map<string, string[]>()
-  for (const { value } of world.values())
+  const note = (lostIn: string, key: string) => made.set(lostIn, [...(made.get(lostIn) ?? []), key])
+  for (const [key, { value }] of world) {
+    for (const { lostIn } of (value.exchanges ?? []) as { lostIn?: string }[]) if (lostIn) note(lostIn, key)
     for (const { lostIn, orderId } of (value.rebooked ?? []) as { lostIn: string; orderId: string }[])
       if ((world.get(`order:${orderId}`)?.value.status ?? 'abandoned') !== 'abandoned')
-        made.set(lostIn, [...(made.get(lostIn) ?? []), `order:${orderId}`])
+        note(lostIn, `order:${orderId}`)
+  }
   const violations: ChaosViolation[] = []
   for (const keys of made.values())
     if (keys.length > 1)

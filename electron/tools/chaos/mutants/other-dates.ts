@@ -10,21 +10,21 @@ const hunting: Hunting = {
 }
 
 export const otherDateMutants: Record<string, Mutant> = {
-  'other-date-again': {
-    breaks: 'another date is given without looking for the order of an earlier try',
+  'other-date-and-refund': {
+    breaks: 'the refund stays due after it has paid for another date',
     hunting,
     edit: {
-      file: 'services/cancelling/rebooking.ts',
-      right: 'await madeOrGivenUp(parts, loss.rebookedIn)',
-      wrong: 'undefined',
+      file: 'services/selling/changes/other-date.ts',
+      right: 'withdrawn.includes(refund)',
+      wrong: 'false',
     },
   },
   'other-dates-at-once': {
-    breaks: 'another date is begun although a second one was begun meanwhile',
+    breaks: 'another date is booked although a second one was booked meanwhile',
     hunting,
     edit: {
-      file: 'services/selling/changes/called-off-money.ts',
-      right: 'rebooked.findLast(rebooking => rebooking.lostIn === lostIn)?.orderId !== insteadOf',
+      file: 'services/selling/changes/other-date.ts',
+      right: 'from.length !== held.length || !canPayAgain(order, lost)',
       wrong: 'false',
     },
   },

@@ -5,7 +5,7 @@ import { amountOf } from '#shared/drawers/figures'
 import { admittedAmong, isSamePlace, keptLines } from '#shared/orders/order-rules'
 import { placesBySection } from '../../../sale/rules/row-seats'
 import { useSupervisor } from '../../../stores/approvals'
-import { useTimeZone } from '../../../stores/terminal'
+import { useIsEnabled, useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { dayKey, shortDay, timeOfDay } from '../../../ui/dates'
 import { drawGiftCode } from '../../../ui/draw-code'
@@ -58,13 +58,14 @@ export function GiveUpForm({ view: { order, postponed = [], used }, chosen, busy
   )
 }
 
-/** Offers the production's other dates, and opens the new order after rebooking. */
+/** Offers the production's other dates, and opens the order that has the new tickets. */
 export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps) {
   const [, navigate] = useLocation()
   const timeZone = useTimeZone()
+  const isExchange = useIsEnabled('entries') && order.lines.length > 0
   const { eventId = '', lostIn = '' } = lossToRebook(order.refunds, losses) ?? {}
   const loss = { orderId: order.orderId, eventId, lostIn }
-  const { answer, state } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
+  const { answer, state, run: readAgain } = useRead(() => terminal.cancelling.otherDates(loss), lostIn)
   const [chosenId, setChosenId] = useState<string>()
   const [day, setDay] = useState('')
   const isHad = (date: { eventId: string }) => keptLines(order).some(line => line.eventId === date.eventId)
@@ -74,6 +75,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
       ? []
       : {
           value,
+          apart: places === 'apart' && text.sitApart(placesBySection(seats)),
           day: Number(dayKey(start, timeZone).slice(-2)),
           label: `${shortDay(start, timeZone)} ${timeOfDay(start, timeZone)}`,
           hint: [
@@ -95,17 +97,32 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
       )
   const rebooking = useAction(async () => {
     if (!chosen) return
-    const made = await terminal.cancelling.rebook({ ...loss, toEventId: chosen.value, code: drawGiftCode() })
+    const asked = {
+      ...loss,
+      toEventId: chosen.value,
+      code: drawGiftCode(),
+      maySitApart: Boolean(chosen.apart),
+    }
+    const made = await terminal.cancelling.rebook(asked).catch((failure: unknown) => {
+      // The seats on offer may have changed.
+      void readAgain()
+      throw failure
+    })
     const due = order.refunds.filter(refund => refund.operationId === lostIn && refund.status === 'due')
     const restMinor = Math.max(0, amountOf(due) - made.totalMinor)
     const step = {
       orderId: made.orderId,
       operationId: '',
-      did: text.rebooked(order.number, restMinor, order.currency),
+      did:
+        made.orderId === order.orderId
+          ? text.exchanged(order.isForCollection === true)
+          : text.rebooked(order.number, restMinor, order.currency),
     }
     steps.store.setState({ is: 'done', step, order: made, checked: false }, true)
-    navigate(orderPath(made.orderId))
+    if (made.orderId === order.orderId) onLeave()
+    else navigate(orderPath(made.orderId))
   })
+  const questions = [chosen?.apart, handedOver?.reference && text.showsGift(handedOver.reference.slice(-4))]
   return (
     <Form
       // The first date gets the focus when the dates arrive.
@@ -113,7 +130,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
       title={unplaced(order).length > 0 ? ordersText.giveAPlace : ordersText.acts['other-date']}
       confirm={chosen ? text.book(chosen.label) : ordersText.goOn}
       disabled={!chosen}
-      question={handedOver?.reference !== undefined && text.showsGift(handedOver.reference.slice(-4))}
+      question={questions.filter(Boolean).join(' ') || false}
       busy={rebooking.busy}
       onConfirm={() => void rebooking.run()}
       onLeave={onLeave}
@@ -140,7 +157,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
       )}
       {answer && (chosen || dates.length === 0) && (
         <p className="text-ink-soft">
-          {chosen ? text.samePrice : answer.dates.length > 0 ? text.noPlaces : text.noDate}
+          {chosen ? text.samePrice(isExchange) : answer.dates.length > 0 ? text.noPlaces : text.noDate}
         </p>
       )}
       {chosen && spendsGift && <p className="text-warn">{text.spendsGift}</p>}

@@ -67,9 +67,10 @@ export function Timeline({ view }: { view: OrderView }) {
 
 function titleOf(
   { id, what, refunds, paidBack = [] }: TimelineItem,
-  { rebooked }: OrderView['order'],
+  { rebooked = [], exchanges = [] }: OrderView['order'],
 ): string {
-  if (rebooked?.some(rebooking => rebooking.operationId === id)) return ordersText.acts['other-date']
+  if ([...rebooked, ...exchanges].some(({ operationId, lostIn }) => lostIn && operationId === id))
+    return ordersText.acts['other-date']
   const isDue = what === 'refund' && refunds.some(({ status, dueSince }) => status === 'due' || dueSince)
   if (isDue) return ordersText.returnedAndDue
   const money = what === 'refund' ? refunds : paidBack
@@ -109,7 +110,7 @@ function detailsOf(
   const word = 'lastWord' in any ? any.lastWord : undefined
   // A refund refers to an event only if that event was cancelled or postponed. Its stored reason is always in English.
   const isCalledOff = detailOf(record, 'refund')?.eventId !== undefined
-  const givenUp = refunds[0]?.lines.length === 0 ? detail.hadNoPlace : detail.eventPostponed
+  const givenUp = order.lines.length === 0 ? detail.hadNoPlace : detail.eventPostponed
   const calledOff = refunds[0]?.postponedEventId ? givenUp : detail.eventCancelled
   const reason =
     ('reason' in any && any.reason) || word?.reason || refunds.find(refund => refund.reason)?.reason

@@ -10,7 +10,7 @@ import {
   type Refund,
   ticketsMinor,
 } from '#shared/orders/order'
-import { beganUnpaid, madeAt } from '#shared/orders/order-rules'
+import { beganUnpaid, madeAt, refundsEver } from '#shared/orders/order-rules'
 import { traitsOf } from '#shared/orders/payment-methods'
 import { sum } from '#shared/orders/worth'
 
@@ -155,7 +155,7 @@ function happeningOf(
   said: Record<string, unknown>,
 ): TimelineItem {
   const { operationId, action, at, by, terminalId } = step
-  const refunds = order.refunds.filter(refund => refund.operationId === operationId)
+  const refunds = refundsEver(order).filter(refund => refund.operationId === operationId)
   const detail = detailOf({ action, detail: said }, ...orderActionNames) ?? {}
   const tickets = 'tickets' in detail ? detail.tickets : refunds[0]?.lines.length
   return {

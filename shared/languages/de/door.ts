@@ -78,7 +78,7 @@ export const doorText: Catalogue['doorText'] = {
   noTurn: 'Hier wird kein Auslass gescannt: Wer geht, kommt nicht wieder herein.',
   turn: { in: 'Auslass scannen', out: 'Einlass scannen' },
   tally: (came, sold) => `${count(came)} von ${count(sold)} gekommen`,
-  returned: n => `dazu ${count(n)} mit zurückgegebenem Ticket`,
+  returned: n => `${count(n)} benutzt und zurückgegeben`,
   outside: n => `${count(n)} draußen`,
   heads: n => `${count(n)} im Haus`,
   last: {

@@ -80,7 +80,7 @@ export const doorText = {
   noTurn: 'Tickets cannot be scanned out because re-entry is not allowed.',
   turn: { in: 'Scan out', out: 'Scan in' },
   tally: (came: number, sold: number) => `${count(came)} of ${count(sold)} arrived`,
-  returned: (n: number) => `${count(n)} more on ${n === 1 ? 'a returned ticket' : 'returned tickets'}`,
+  returned: (n: number) => `${count(n)} used and returned`,
   outside: (n: number) => `${count(n)} outside`,
   heads: (n: number) => `${count(n)} inside`,
   last: {

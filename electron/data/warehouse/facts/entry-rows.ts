@@ -1,5 +1,4 @@
 import { dayNumber } from '#shared/base/business-day'
-import { decodeIdPart } from '#shared/base/ids'
 import { arrivalIn, exceptionsIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import { goneTickets, type ListedTicket, listedOrder } from '#shared/door/listed-order'
 import type { Order } from '#shared/orders/order'
@@ -10,7 +9,7 @@ export function passageRows(
   stored: readonly Passage[],
   key: string,
 ): RowOf<typeof tables.passages.columns>[] {
-  const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':').map(decodeIdPart)
+  const [eventId = '', day = '', orderId = '', ticket = ''] = key.split(':')
   const passages = passagesThatCount(stored)
   const exceptions = exceptionsIn(passages)
   return passages.map(passage => ({

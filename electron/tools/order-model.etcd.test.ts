@@ -338,15 +338,17 @@ async function openModel(connection: Connection, isOnNode: boolean) {
       if (verdict?.result !== 'admitted') continue
       const ticket = `${order.orderId} ${ticketIdOf(line)} ${eventId}`
       expect(admitted.has(`${ticket} ${today()}`), 'admitted twice').toBe(false)
-      admitted.add(ticket).add(`${ticket} ${today()}`)
+      admitted.add(`${ticket} ${startOf(eventId)}`).add(`${ticket} ${today()}`)
     }
   }
 
-  /** A scanned ticket leaves its seat only with approval. */
+  const startOf = (eventId: string) => terminal.replica.state.inventories.get(eventId)?.event?.value.start
+
+  /** A scanned ticket leaves its seat only with approval. After a postponement to another day, it is unused again. */
   function expectScannedKept({ order }: Examined, before: Examined) {
     for (const line of keptLines(before.order))
       if (
-        admitted.has(`${order.orderId} ${ticketIdOf(line)} ${line.eventId}`) &&
+        admitted.has(`${order.orderId} ${ticketIdOf(line)} ${line.eventId} ${startOf(line.eventId)}`) &&
         ['exchange', 'refund', 'void'].includes(order.steps?.at(-1)?.action ?? '')
       )
         expect(

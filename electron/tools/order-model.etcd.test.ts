@@ -247,16 +247,12 @@ const all = [
 const makesOrder = ({ writes = [], name }: ChaosOperation) =>
   name === 'import an order' ||
   writes.some(writer => /^(selling|packs|holds|waiting)\.|createOrder/.test(writer))
-/** These bring features together, so they are chosen more often. */
+/** These bring features together or are seldom possible, so they are chosen more often. */
 const boosted = [
-  changeOfSeats,
-  'import an order',
-  'cancel any event',
-  'exchange',
-  'refund',
-  newDay.name,
-  admit.name,
+  ...[changeOfSeats, newDay.name, admit.name, 'import an order', 'cancel any event', 'reserve', 'sell for an uncertain date'],
+  ...['change a reservation', 'split a reservation', 'renew the season tickets', 'pass an offer on', 'erase a buyer'],
 ]
+const weightOf = (one: ChaosOperation) => (boosted.includes(one.name) ? 3 : Math.min(one.weight, makesOrder(one) ? 1 : 3))
 
 /** How often each operation has changed an order, or the venue if it writes no order. */
 const effects = new Map<string, number>()
@@ -475,7 +471,7 @@ async function play(
   await model.setCharges(random)
   // Leaving out many operations makes the others meet more often.
   const weights = all.map(one =>
-    random.below(3) === 0 && !isOnNode ? 0 : boosted.includes(one.name) ? 4 : 1,
+    random.below(3) === 0 && !isOnNode ? 0 : weightOf(one),
   )
   const played = []
   const story: string[] = []
@@ -536,6 +532,7 @@ describe('random sequences of all order operations', () => {
     'keep the rules in memory at version %s',
     { timeout: 180_000 + numRuns * 2_000 },
     async version => {
+      effects.clear(); const cpu = process.cpuUsage()
       const empty = memoryStore()
       await openVenue(empty, 0, firstVersion(version), firstNoon)
       const kvs = await allUnder(empty, '')
@@ -566,6 +563,7 @@ describe('random sequences of all order operations', () => {
         }),
         { numRuns, seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version) },
       )
+      process.stderr.write(`CPU ${JSON.stringify(process.cpuUsage(cpu))}\n`)
       if (process.env.SHOW)
         process.stderr.write(`${all.map(({ name }) => `${name}=${effects.get(name) ?? 0}`).join(', ')}\n`)
     },

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { allEnglish } from '#shared/base/venue-languages'
-import { isRefusal } from '#shared/contract/refusals'
 import { catalogues } from '#shared/languages/all'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { accountNames, accountsOf } from '#shared/reports/accounts'
 import { bookFiles } from '#shared/reports/book-files'
+import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { factsOf } from '../../data/warehouse/facts/order-facts'
@@ -14,15 +14,24 @@ import { readReport } from '../../data/warehouse/reports/read'
 import { tickets } from '../../data/warehouse/schema/tables'
 import { type Clock, systemClock } from '../../platform/clock'
 import { seededRandom } from '../../services/demo/venue/random'
+import { allOrders } from '../../services/orders'
 import { invoicePaper, receiptPaper } from '../../services/paper/documents/bill'
+import {
+  isPossible,
+  operationsNamed,
+  perform,
+  readOrdersInto,
+  serialWindow,
+} from '../../tools/chaos/till/serial-window'
+import { openVenue } from '../../tools/chaos/venue'
 import { quietLog } from '../../tools/testing/log'
 import { closeAll, handleCash } from '../../tools/testing/random-shifts'
-import { changeSomehow, sellSome, tradingVenue } from '../../tools/testing/random-trade'
 import { seeds } from '../../tools/testing/seed'
 import { closeShift, openShift } from '../../tools/testing/shifts'
 import { cash, seats } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
+import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkCopy, checkFigures } from '.'
 import { accountFigures } from './accounts'
 import { rateOf, ticketEntries, total } from './entries'
@@ -41,27 +50,66 @@ function clockFromNoon(days = () => 0): Clock {
   return { ...systemClock, now: () => Date.now() + aheadMs + days() * dayMs }
 }
 
+const sales = operationsNamed(
+  'commit with a voucher',
+  'sell for collection',
+  'sell for an uncertain date',
+  'sell goods alone',
+  'pay for tickets and goods',
+  'reserve tickets and goods',
+  'invoice',
+)
+const steps = operationsNamed(
+  'refund',
+  'exchange',
+  'void',
+  'take goods back',
+  'correct a payment',
+  'take a deposit',
+  'collect',
+  'pay through a shop',
+  'the last word on a card',
+  'pay back',
+)
+const cancellations = operationsNamed('cancel any event')
+
+/** The chaos test's venue, in three currencies. */
+async function openInCurrencies(keys: Connection): Promise<void> {
+  await openVenue(keys, 0)
+  for (const [key, currency] of [
+    ['event:matinee', 'CHF'],
+    ['event:preview', 'CHF'],
+    ['gift:GIFT-2', 'CHF'],
+    ['event:reading', 'JPY'],
+  ] as const) {
+    const { value = '' } = (await keys.get(key)) ?? {}
+    await keys.txn({ compare: [], success: [put(key, value.replace('EUR', currency))] })
+  }
+}
+
 /** Simulates five days at two tills. The tax, fee and rounding rule change daily, and shifts are open most of the time. */
-async function trade(seed: number): Promise<Order[]> {
+async function trade(keys: Connection, seed: number): Promise<Order[]> {
   const random = seededRandom(seed)
   let day = 0
   const clock = clockFromNoon(() => day)
-  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
-  const tills = await Promise.all(['T01', 'T02'].map(id => venue.start(id, { clock, version: '0.9.0' })))
-  const orders = new Map<string, Order>()
+  await openInCurrencies(keys)
+  const { namespace } = keys
+  const tills = await Promise.all(
+    ['T01', 'T02'].map(id => venue.start(id, { namespace, clock, version: '0.9.0' })),
+  )
   for (; day < 5; day++) {
     const tax = { name: 'VAT', basisPoints: random.pick([700, 810, 1_900]) }
     const fee = { name: 'Fee', perTicketMinor: random.pick([75, 100]), currency: random.pick(['EUR', 'CHF']) }
     const { selling, charges } = keyspace.config
     const productions = {
-      EUR1: { tax: { name: 'VAT', basisPoints: 700 } },
-      EUR2: { fee: { name: 'Levy', perTicketMinor: day * 33, currency: 'EUR' } },
-      CHF1: { tax: { name: 'VAT', basisPoints: 260 }, fee: { ...fee, perTicketMinor: 2_05 } },
+      'a-reading': { tax: { name: 'VAT', basisPoints: 700 } },
+      'a-gala': { fee: { name: 'Levy', perTicketMinor: day * 33, currency: 'EUR' } },
+      'a-matinee': { tax: { name: 'VAT', basisPoints: 260 }, fee: { ...fee, perTicketMinor: 2_05 } },
     }
-    await venue.keys.txn({
+    await keys.txn({
       compare: [],
       success: [
-        put(charges.key(), charges.encode({ productions: day === 1 ? {} : productions })),
+        put(charges.key(), charges.encode({ productions: day % 2 === 1 ? {} : productions })),
         put(
           selling.key(),
           selling.encode({
@@ -74,25 +122,23 @@ async function trade(seed: number): Promise<Order[]> {
         ),
       ],
     })
-    for (let step = 0; step < 30; step++) {
+    for (let step = 0; step < 45; step++) {
       const till = random.pick(tills)
       await till.caughtUp()
       if (step % 3 === 1) await handleCash(till, random)
-      const act = () =>
-        step % 3 === 0
-          ? sellSome(till, random)
-          : changeSomehow(till, random, random.pick([...orders.values()]))
-      const order = await act().catch(async (error: unknown) => {
-        // Cash cannot be paid out of a closed tray, so start a shift first.
-        if (!isRefusal(error, 'NO_SHIFT')) throw error
-        await handleCash(till, random)
-        return act()
-      })
-      orders.set(order.orderId, order)
+      const window = { ...serialWindow(till), random }
+      await readOrdersInto(window)
+      const kind = day === 3 && step === 0 ? cancellations : step % 3 === 0 ? sales : steps
+      const [operation] = random.shuffled(kind.filter(one => isPossible(window, one)))
+      if (operation) await perform(window, operation)
+      await till.caughtUp()
+      await till.events.cancellations.look()
     }
     await closeAll(tills, random)
   }
-  return [...orders.values()]
+  const orders: Order[] = []
+  for await (const { order } of allOrders(keys)) orders.push(order)
+  return orders
 }
 
 const minorOf = ({ amount }: { amount: string }) =>
@@ -119,8 +165,8 @@ function taxLines(order: Order): number[] {
 }
 
 /** Checks the totals in the Xero and QuickBooks files: every journal, each account excluding tax, and the tax. */
-const expectFilesRight = async ({ store, revision }: WarehouseSnapshot) => {
-  const stored = await storedAt(venue.keys, revision)
+const expectFilesRight = async (keys: Connection, { store, revision }: WarehouseSnapshot) => {
+  const stored = await storedAt(keys, revision)
   const titles = Object.fromEntries(accountNames.map(name => [name, name]))
   const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }
   const taxed = ['ticketsOwed', 'tickets', 'fees', 'articles']
@@ -159,10 +205,12 @@ const expectFilesRight = async ({ store, revision }: WarehouseSnapshot) => {
 it.each(seeds(20))(
   'reproduces every figure in reports, summaries, Z reports, receipts and invoices after random trading (seed %i)',
   async seed => {
-    const orders = await trade(seed)
-    const { differences, figures } = await withCopyNow(venue.keys, quietLog, async copy => {
-      await expectFilesRight(copy)
-      return checkCopy(venue.keys, copy)
+    const keys = venue.cluster.connection(venue.cluster.freshNamespace())
+    const orders = await trade(keys, seed)
+    expect((await auditKeyspace(keys)).violations).toEqual([])
+    const { differences, figures } = await withCopyNow(keys, quietLog, async copy => {
+      await expectFilesRight(keys, copy)
+      return checkCopy(keys, copy)
     })
     expect(differences).toEqual([])
     expect(figures).toBeGreaterThan(300)
@@ -201,12 +249,17 @@ it.each(seeds(20))(
 
 it('identifies the order that causes a difference', async () => {
   const till = await venue.start('T01')
-  const random = seededRandom(1)
-  await venue.keys.txn({ compare: [], success: tradingVenue(random) })
-  await till.caughtUp()
   const orders: Order[] = []
-  while (orders.length < 6) orders.push(await sellSome(till, random))
-  const order = orders.findLast(order => order.status === 'sold') as Order
+  for (let slot = 0; slot < 6; slot++) {
+    const sale = {
+      orderId: newId(),
+      wanted: seats(slot),
+      expectedMinor: adultMinor,
+      payments: cash(adultMinor),
+    }
+    orders.push((await till.selling.sellAtOnce(till.seller, sale)).order)
+  }
+  const order = orders[4] as Order
   // A refund without a ticket, which the ticket-based reports miss.
   const refund = {
     refundId: 'r',

@@ -4,12 +4,12 @@ import { markOf, safe } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { drawerKey, keyspace } from '../../data/keyspace'
 import type { Random } from '../../services/demo/venue/random'
-import { currencies } from './random-trade'
 import { closeShift, manager, openShift } from './shifts'
 import type { TestTerminal } from './terminal'
 
 /* Random cash drawer activity to accompany the random sales. Each till uses the tray whose number matches its own. */
 
+const currencies = ['EUR', 'CHF', 'JPY']
 const trayOf = ({ id }: TestTerminal) => Number(id.slice(1))
 
 async function shiftIn(drawer: number, { connection }: TestTerminal): Promise<ShiftMark | undefined> {

@@ -44,6 +44,7 @@ export async function cardsFor(window: ChaosWindow, dueMinor: number): Promise<C
 
 /** Pays any part by card and the rest like `tendersFor`, in any order. */
 export async function splitFor(window: ChaosWindow, dueMinor: number): Promise<ChaosTender[]> {
+  if (dueMinor === 0) return cash(0)
   const { random } = window
   const amountMinor = random.pick([0, dueMinor, random.below(dueMinor), random.below(dueMinor)])
   const rest = amountMinor < dueMinor ? await tendersFor(window, dueMinor - amountMinor) : []

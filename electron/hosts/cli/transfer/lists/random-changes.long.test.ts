@@ -1,54 +1,40 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { newId } from '#shared/base/ids'
 import type { ImportCheckRow } from '#shared/imports/file/outcome'
-import type { Order } from '#shared/orders/order'
-import { keptLines } from '#shared/orders/order-rules'
 import { seededRandom } from '../../../../services/demo/venue/random'
-import { allOrders } from '../../../../services/orders'
+import {
+  operationsNamed,
+  perform,
+  readOrdersInto,
+  serialWindow,
+} from '../../../../tools/chaos/till/serial-window'
 import { answerOf } from '../../../../tools/testing/cli'
-import { stepOn } from '../../../../tools/testing/goods-venue'
 import type { Importing } from '../../../../tools/testing/importing'
 import { openOldSystem } from '../../../../tools/testing/old-system'
-import { holdSingle } from '../../../../tools/testing/season-venue'
-import { cash } from '../../../../tools/testing/terminal'
+import { startTerminal } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 import { openSmallVenue } from '../../../../tools/testing/venue'
+import { workerCluster } from '../../../../tools/testing/worker-cluster'
 
 let venue: Importing
 const { agreesWithReportCheck } = ticketImportsForEachTest(answerOf, created => {
   venue = created
 })
 
-/** Goes through the orders twice, randomly refunding, reprinting, exchanging or collecting their tickets. */
+const changes = operationsNamed('refund', 'print again', 'exchange', 'collect', 'split a reservation')
+
+/** Randomly refunds, reprints, exchanges, collects or splits the imported orders. */
 async function changeOrders(seed: number) {
-  const { pick } = seededRandom('cashier', seed)
-  const { staff, keys } = venue.foyer
-  let freeSlot = 0
-  async function change(order: Order) {
-    const { eventId, areaId, slot, priceMinor } = pick(keptLines(order))
-    const [step, places] = [stepOn(order), [{ eventId, areaId, slot }]]
-    if (order.status === 'reserved') {
-      if (keptLines(order).length > 1 && pick([true, false]))
-        await staff.orders.splitReservation({ orderId: order.orderId, places, newOrderId: newId() })
-      else await staff.orders.collect({ ...step, payments: cash(order.totalMinor) })
-      return
-    }
-    const act = pick(['refund', 'reprint', 'exchange', 'none'])
-    if (act === 'refund')
-      await staff.orders.refund({ ...step, places, amountMinor: priceMinor, to: { method: 'cash' } })
-    if (act === 'reprint') await staff.paper.reprint({ ...step, places })
-    if (act !== 'exchange' || eventId === 'next-2') return
-    const { basketId } = await holdSingle(staff, 'next-2', freeSlot++)
-    await staff.orders.exchange({ ...step, from: places, basketId, payments: cash(30_00 - priceMinor) })
+  const { keys } = venue.foyer
+  await using till = await startTerminal(await workerCluster(), { id: 'T09', namespace: keys.namespace })
+  const window = { ...serialWindow(till), random: seededRandom('cashier', seed) }
+  for (let step = 0; step < 25; step++) {
+    await till.caughtUp()
+    await readOrdersInto(window)
+    await perform(window, window.random.pick(changes))
   }
-  for (let round = 0; round < 2; round++) {
-    const orders: Order[] = []
-    for await (const { order } of allOrders(keys))
-      if (order.elsewhere && keptLines(order).length > 0) orders.push(order)
-    for (const order of orders.sort((a, b) => a.number.localeCompare(b.number))) await change(order)
-  }
+  expect(window.sold.filter(({ order }) => order.steps).length).toBeGreaterThan(1)
 }
 
 it.each([1, 2, 3, 5, 6, 8])(

@@ -144,7 +144,7 @@ async function trade(keys: Connection, seed: number): Promise<Order[]> {
 const minorOf = ({ amount }: { amount: string }) =>
   Number(amount.replace(/\D/g, '')) * (amount.startsWith('−') ? -1 : 1)
 
-/** The tax and the net total for each rate. Tickets are taxed together, and so is all merchandise with the same rate. */
+/** The tax and the net total for each rate, and the untaxed donations. Tickets are taxed together, and so is all merchandise with the same rate. */
 function taxLines(order: Order): number[] {
   const { lines, goods = [] } = order
   const venueFee = order.fees[0]?.perTicketMinor ?? 0
@@ -154,7 +154,8 @@ function taxLines(order: Order): number[] {
     ...lines.map(line => rateOf(order, line)),
     ...goods.flatMap(({ tax }) => tax?.basisPoints ?? []),
   ])
-  return [...rates].flatMap(rate => {
+  const donatedMinor = total(goods.map(({ kind, priceMinor }) => (kind === 'donation' ? priceMinor : 0)))
+  const byRate = [...rates].flatMap(rate => {
     const sums = [
       total(lines.filter(line => rateOf(order, line) === rate).map(costOf)),
       total(goods.map(({ tax, priceMinor }) => (tax?.basisPoints === rate ? priceMinor : 0))),
@@ -162,6 +163,7 @@ function taxLines(order: Order): number[] {
     const taxMinor = total(sums.map(minor => includedTax(minor, rate)))
     return [taxMinor, total(sums) - taxMinor]
   })
+  return byRate.length > 0 ? [...byRate, donatedMinor] : []
 }
 
 /** Checks the totals in the Xero and QuickBooks files: every journal, each account excluding tax, and the tax. */

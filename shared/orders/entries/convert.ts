@@ -85,7 +85,18 @@ function reconstructed(order: Order): { order: Order; first: TicketLine[]; taken
     used.add(ticketId)
     return withTicketId(line, ticketId)
   }
-  const named = new Map(order.lines.map(line => [line, line.ticketId ? line : unused(line, exchanges)]))
+  // A later exchange may have put another ticket in the place of a returned one.
+  const returned = returnedLines(order)
+  const before = new Map(
+    exchanges.toReversed().flatMap(({ operationId }, n) => {
+      const earlier = exchanges.slice(0, -1 - n)
+      const steps = order.operations.slice(0, Math.max(0, order.operations.indexOf(operationId)))
+      return steps.flatMap(returned).map(line => [line, earlier] as const)
+    }),
+  )
+  const named = new Map(
+    order.lines.map(line => [line, line.ticketId ? line : unused(line, before.get(line) ?? exchanges)]),
+  )
   const withId = (line: TicketLine) => named.get(line) ?? line
   const lines = [...order.lines]
   const taken: TicketLine[][] = []

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { withTicketIds } from '#shared/orders/entries/index'
+import { ticketIdOf } from '#shared/orders/ticket-id'
 import { flowsOf } from '#shared/orders/flows'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { leftMinor, owedMinor, refundableMinor } from '#shared/orders/order-rules'
@@ -169,6 +171,13 @@ describe('the movements of an order', () => {
       ['exchange', -1, 9, -35_00],
       ['exchange', 1, 1, 5_00],
     ])
+  })
+
+  it('follow a ticket that is exchanged for the seat of a refunded one', async () => {
+    const order = soldOrder({ lines: [line(1, 20_00), line(2, 20_00)] })
+    const refunded = await refund(order, 2, order.lines.slice(0, 1))
+    const moved = await exchange(refunded, 3, refunded.lines.slice(1), [line(1, 20_00)])
+    expect(withTicketIds(moved).lines.map(ticketIdOf)).toEqual(['concert/hall.1', 'concert/hall.2'])
   })
 
   it('reverse a cancelled event’s tickets immediately, and the money on the day it is refunded', async () => {

@@ -113,7 +113,7 @@ export function anyPlaces({ terminal, random }: ChaosWindow, most: number): Plac
     const night = terminal.replica.state.inventories.get(eventId)
     return night?.event?.value.status === 'on-sale'
   })
-  const { eventId } = random.pick(nights)
+  const { eventId } = nights.length > 0 ? random.pick(nights) : venue
   const { ticketType } = venue.floor
   return [{ pick: 'any', eventId, count: 1 + random.below(most), ticketType, priceType: 'adult' }]
 }

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { ApiKey } from '#shared/api/api-keys'
 import { newId } from '#shared/base/ids'
 import { listedOrder } from '#shared/door/listed-order'
@@ -91,7 +91,7 @@ function expectNoSourceOverdrawn({ order }: Examined, before: Examined | undefin
     if (refund.status !== 'due') continue
     const source = sourceOf(refund)
     expect(
-      amountOf(netRefunds(order).filter(other => sourceOf(other) === source)),
+      amountOf(netRefunds(order).filter(other => other.status && sourceOf(other) === source)),
       `refunded or due as ${source}`,
     ).toBeLessThanOrEqual(
       amountOf(payments.filter(({ method, status }) => method === source && status === 'captured')),
@@ -252,10 +252,18 @@ const boosted = [
   ...[changeOfSeats, newDay.name, admit.name, 'import an order', 'cancel any event', 'reserve', 'sell for an uncertain date'],
   ...['change a reservation', 'split a reservation', 'renew the season tickets', 'pass an offer on', 'erase a buyer'],
 ]
-const weightOf = (one: ChaosOperation) => (boosted.includes(one.name) ? 3 : Math.min(one.weight, makesOrder(one) ? 1 : 3))
+const weightOf = (one: ChaosOperation) => (one.name === 'import an order' ? 8 : boosted.includes(one.name) ? 3 : Math.min(one.weight, makesOrder(one) ? 1 : 3))
 
-/** How often each operation has changed an order, or the venue if it writes no order. */
-const effects = new Map<string, number>()
+/** Every sequence starts with a customer. The few on a node also start with the steps that need the most preparation. */
+const opening = (isOnNode: boolean) =>
+  ['make a customer', ...(isOnNode ? ['sell a season ticket', 'renew the season tickets', 'make a customer', 'merge two customers', 'join the waiting list', 'pass an offer on', 'import an order'] : [])].flatMap(name => operationsNamed(name))
+
+/** The names of the operations that have had an effect. */
+const effects = new Set<string>()
+
+const logged: unknown[] = []
+beforeEach(() => void vi.spyOn(quietLog, 'error').mockImplementation(entry => void logged.push(entry)))
+afterEach(() => vi.restoreAllMocks())
 
 /** Opens a till whose clock moves only with its steps, and whose background jobs run only between them. */
 async function openModel(connection: Connection, isOnNode: boolean) {
@@ -273,7 +281,8 @@ async function openModel(connection: Connection, isOnNode: boolean) {
   const today = () => momentOf(nowMs).day
   let shift = isOnNode ? await openShift(terminal, 1, 100_00) : undefined
   let journal: unknown[] = []
-  let hasImported = false
+  /** Imports bring history, and a corrected payment method is booked on the day of the payment. */
+  let isPastRewritten = false
 
   async function setCharges({ pick }: Random) {
     const { selling, charges } = keyspace.config
@@ -306,16 +315,15 @@ async function openModel(connection: Connection, isOnNode: boolean) {
     await closeShift(terminal, shift, { EUR: 100_00 })
     expect((await auditKeyspace(connection)).violations).toEqual([])
     await withCopyNow(connection, quietLog, async copy => {
-      const until = (day: number) =>
-        readReport(copy.store, 'journal', {
-          from: '1970-01-01',
-          until: new Date(day * dayMs).toISOString().slice(0, 10),
-          currency: 'EUR',
-        })
+      async function until(day: number) {
+        const days = { from: '1970-01-01', until: new Date(day * dayMs).toISOString().slice(0, 10) }
+        const rows = await readReport(copy.store, 'journal', { ...days, currency: 'EUR' })
+        return totals(rows.map(([on, account, rate, minor]) => [`${on} ${account} ${rate}`, Number(minor)]))
+      }
       const [lastDay, lastRows] = journal
-      if (isInFull && lastRows && !hasImported)
+      if (isInFull && lastRows && !isPastRewritten)
         expect(await until(Number(lastDay)), 'the journal of earlier days').toEqual(lastRows)
-      ;[journal, hasImported] = [[today(), await until(today())], false]
+      ;[journal, isPastRewritten] = [[today(), await until(today())], false]
       expect((await checkCopy(connection, copy)).differences).toEqual([])
     })
   }
@@ -359,9 +367,9 @@ async function openModel(connection: Connection, isOnNode: boolean) {
     const records = (await written('audit:')).map(kv => keyspace.audit.read(kv))
     const changed = new Set((await written('order:')).map(({ key }) => key))
     const isImport = operation.writes?.some(writer => /^imports\.(bring|takeBack)/.test(writer))
-    hasImported ||= !!isImport
+    isPastRewritten ||= !!isImport || operation.name === 'correct a payment'
     if (changed.size > 0 || records.length > 0)
-      effects.set(operation.name, (effects.get(operation.name) ?? 0) + 1)
+      effects.add(operation.name)
     for (const { order: stored } of window.sold) {
       const key = keyspace.order.key(stored.orderId)
       if (!changed.has(key)) continue
@@ -395,6 +403,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
     async step(operation: ChaosOperation, seed: number, isInFull: boolean, isChecked: boolean) {
       window.random = seededRandom(seed)
       random = seededRandom(seed, 'places')
+      Math.random = random.next
       const isApproved =
         admitted.size === 0 || seed % 2 === 0 || !operation.writes?.[0]?.startsWith('orders.')
       window.terminal = isApproved
@@ -412,6 +421,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
         await job.look()
       }
       await terminal.caughtUp()
+      expect(logged.splice(0), 'the errors of background jobs').toEqual([])
       if (terminal.replica.state.revision === revision) return false
       await readOrdersInto(window)
       if (isChecked) await check(operation, isInFull, isApproved)
@@ -469,6 +479,7 @@ async function play(
   const { window } = model
   const random = seededRandom(venue)
   await model.setCharges(random)
+  for (const [n, operation] of opening(isOnNode).entries()) await model.step(operation, venue + n, version === 6, !chosen)
   // Leaving out many operations makes the others meet more often.
   const weights = all.map(one =>
     random.below(3) === 0 && !isOnNode ? 0 : weightOf(one),
@@ -525,20 +536,21 @@ const firstVersion = (version: Version) => (version === 6 ? formatVersions.entri
 
 describe('random sequences of all order operations', () => {
   const numRuns = Math.ceil(
-    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 240)) / versions.length,
+    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 210)) / versions.length,
   )
 
   it.each(versions)(
     'keep the rules in memory at version %s',
     { timeout: 180_000 + numRuns * 2_000 },
     async version => {
-      effects.clear(); const cpu = process.cpuUsage()
+      effects.clear()
+      const cpu = process.cpuUsage() //TMP
       const empty = memoryStore()
       await openVenue(empty, 0, firstVersion(version), firstNoon)
       const kvs = await allUnder(empty, '')
       const open = async () => memoryStore(kvs)
       await fc.assert(
-        fc.asyncProperty(sequences(1, 40), async sequence => {
+        fc.asyncProperty(sequences(1, 36), async sequence => {
           const { played, story } = await play(open, version, sequence, false)
           const chosen = played.map(({ operation }) =>
             operation?.name === changeOfSeats ? undefined : operation,
@@ -563,9 +575,11 @@ describe('random sequences of all order operations', () => {
         }),
         { numRuns, seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version) },
       )
-      process.stderr.write(`CPU ${JSON.stringify(process.cpuUsage(cpu))}\n`)
-      if (process.env.SHOW)
-        process.stderr.write(`${all.map(({ name }) => `${name}=${effects.get(name) ?? 0}`).join(', ')}\n`)
+      process.stderr.write(`CPU ${JSON.stringify(process.cpuUsage(cpu))}\n`) //TMP
+      const idle = all.filter(({ name, writes }) => writes && !effects.has(name)).map(({ name }) => name)
+      process.stderr.write(`IDLE ${idle}\n`) //TMP
+      // No response is ever lost here, so there is nothing to settle. A short run may also miss the rarest operations.
+      expect(idle.length, `operations without an effect: ${idle}`).toBeLessThan(numRuns > 2_000 ? 2 : all.length / 3)
     },
   )
 

@@ -51,7 +51,7 @@ export const importOperations = [
       const { random } = window
       const [number, agency] = [`N${random.below(1e9)}`, random.pick(['Agency', undefined])]
       const state = agency || random.below(3) > 0 ? 'paid' : 'unpaid'
-      const rows = Array.from({ length: 1 + random.below(3) }, () => aRow(window, number, agency, state))
+      const rows = Array.from({ length: 2 + random.below(2) }, () => aRow(window, number, agency, state))
       return bring(window, 'import an order', rows)
     },
   },

@@ -1,12 +1,13 @@
+import { newId } from '#shared/base/ids'
 import { withSharesOf } from '#shared/events/price-terms'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
-import { refundableMinor, withLinesInstead } from '#shared/orders/order-rules'
+import { isSamePlace, refundableMinor, withLinesInstead } from '#shared/orders/order-rules'
 import type { PlaceSelection } from '#shared/selling/contract'
 import { placeOf } from '../../../../services/selling'
 import { venue } from '../../venue'
 import { backTo, cardsFor, splitFor, tendersFor } from '../tenders'
-import { type ChaosWindow, newIds, placesOfType } from '../window'
+import { type ChaosWindow, newIds, placesOfType, unchecked } from '../window'
 import { letGo, openBasket } from './baskets'
 import type { ChaosOperation } from './operation'
 import { aSale, change, hasSold, recentOrder, someTickets, stepOn } from './steps'
@@ -75,8 +76,11 @@ export const orderOperations = [
     can: hasSold,
     async run(window) {
       const { order } = aSale(window)
-      const [given] = someTickets(window, order)
-      if (given) await exchange(window, changeOfSeats, order, [given], placesOfType(window, given, 1))
+      for (const place of someTickets(window, order)) {
+        const now = window.sold.find(sale => sale.order.orderId === order.orderId)
+        const given = now?.lines.find(line => isSamePlace(line, place))
+        if (now && given) await exchange(window, changeOfSeats, now.order, [given], placesOfType(window, given, 1))
+      }
     },
   },
   {
@@ -95,7 +99,7 @@ export const orderOperations = [
       const { terminal, random } = window
       const [one, other] = random.shuffled(window.sold)
       const [place] = one ? someTickets(window, one.order) : []
-      const theirs = (other ? someTickets(window, other.order) : []).find(
+      const theirs = (other ? someTickets(window, other.order, 99) : []).find(
         line => line.ticketType === place?.ticketType,
       )
       if (!one || !other || !place || !theirs) return
@@ -175,8 +179,14 @@ async function exchange(
   const held = await openBasket(window, 'hold to exchange', ids, wanted)
   if (held.outcome !== 'ok') return
   const basket = { ...ids, lines: withSharesOf(from, held.value.lines) }
+  const priceMinor = from[0]?.priceMinor
+  if (operation === changeOfSeats && basket.lines[0]?.priceMinor !== priceMinor)
+    await unchecked(window, 'keep the price', async () => {
+      const price = { operationId: newId(), places: basket.lines, priceMinor, reason: 'As sold' }
+      basket.lines = withSharesOf(from, (await selling.reprice(seller, { basketId: ids.basketId, ...price })).stored.lines)
+    })
   const moreMinor = withLinesInstead(order, from, basket.lines).totalMinor - order.totalMinor
-  const isSamePrice = moreMinor === 0 && basket.lines[0]?.priceMinor === from[0]?.priceMinor
+  const isSamePrice = moreMinor === 0 && basket.lines[0]?.priceMinor === priceMinor
   if (operation === changeOfSeats && !isSamePrice) return letGo(window, basket)
   const payments = moreMinor > 0 ? await splitFor(window, moreMinor) : []
   const exchanged = { from, basketId: ids.basketId, payments, to: backTo(window) }

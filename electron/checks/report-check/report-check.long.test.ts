@@ -239,9 +239,11 @@ it.each(seeds(20))(
       expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
       if (order.status !== 'sold') continue
       const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
+      // A refund that the customer donated is shown as a note, without an amount.
+      const donated = order.refunds.flatMap(({ method, amountMinor }) => (method === 'donation' ? amountMinor : []))
       const tickets = ticketEntries(withoutGoods(order)).map(({ kept }) => kept)
       expect(lines(/^(?!Change|Cash rounding)/) - lines(/^Change/) - roundedMinor).toBe(
-        total([...tickets, ...goodsEntries(order).map(({ net }) => net)]),
+        total([...tickets, ...donated, ...goodsEntries(order).map(({ net }) => net)]),
       )
       if (order.currency === 'CHF') expect(lines(/^Change/) % 5).toBe(0)
     }

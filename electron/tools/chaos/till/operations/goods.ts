@@ -3,9 +3,10 @@ import type { WantedPiece } from '#shared/codes/goods-contract'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
+import { storesEntries } from '../../../../services/orders'
 import { venue } from '../../venue'
 import { backTo, cardsFor, splitFor, tendersFor } from '../tenders'
-import { aBasket, type ChaosWindow, hasBasket, newIds, totalMinor } from '../window'
+import { aBasket, type ChaosWindow, hasBasket, newIds, totalMinor, unchecked } from '../window'
 import type { ChaosOperation } from './operation'
 import { aReservation, hasReserved } from './orders'
 import { inSomeSeconds, noteSale, order } from './sales'
@@ -27,6 +28,10 @@ const keptPiece = ({ status, goods = [] }: Order) =>
   status === 'sold' ? goods.findIndex(({ returnedIn }) => !returnedIn) : -1
 const withGoods = ({ sold }: ChaosWindow) =>
   sold.map(sale => sale.order).filter(order => keptPiece(order) >= 0)
+const giftsUsed = ({ sold }: ChaosWindow) =>
+  sold
+    .flatMap(({ order }) => [...order.payments, ...order.refunds])
+    .flatMap(({ method, reference }) => (method === 'gift' && reference) || [])
 
 /** Operations on merchandise, gift cards, donations and deposits. */
 export const goodsOperations = [
@@ -101,6 +106,21 @@ export const goodsOperations = [
       const payments = await splitFor(window, amountMinor)
       await change(window, 'take a deposit', reserved.orderId, step =>
         selling.deposit(seller, { ...step, payments }),
+      )
+    },
+  },
+  {
+    // This writes no order, but decides where later refunds to the card go.
+    name: 'block a gift card',
+    writes: [],
+    notIn: 'chaos',
+    weight: 0.5,
+    can: window => storesEntries(window.terminal.replica.state) && giftsUsed(window).length > 0,
+    run(window) {
+      const { terminal, random } = window
+      const card = { code: random.pick(giftsUsed(window)), moveTo: random.pick([newId(), undefined]) }
+      return unchecked(window, 'block a gift card', () =>
+        terminal.codes.blockGift(terminal.seller, { operationId: newId(), ...card }),
       )
     },
   },

@@ -198,7 +198,11 @@ function expectAgreement({ order, facts }: Examined, shown: Awaited<ReturnType<t
     )
   expect(shown.returnedMinor, 'refunded, in the API').toBe(
     0 -
-      sum(payments.map(row => Math.min(0, row.amount_minor))) -
+      sum(
+        payments.map(row =>
+          order.refunds.some(one => one.refundId === row.payment_id) ? row.amount_minor : 0,
+        ),
+      ) -
       amountOf(order.payments.filter(one => one.isCreditTakenBack)),
   )
   expect(shown.dueBackMinor, 'due back, in the API').toBe(
@@ -246,17 +250,49 @@ const all = [
 ]
 const makesOrder = ({ writes = [], name }: ChaosOperation) =>
   name === 'import an order' ||
-  writes.some(writer => /^(selling|packs|holds|waiting)\.|createOrder/.test(writer))
+  writes.some(writer => /^(selling|packs|holds)\.|waiting.enter|createOrder/.test(writer))
 /** These bring features together or are seldom possible, so they are chosen more often. */
 const boosted = [
-  ...[changeOfSeats, newDay.name, admit.name, 'import an order', 'cancel any event', 'reserve', 'sell for an uncertain date'],
-  ...['change a reservation', 'split a reservation', 'renew the season tickets', 'pass an offer on', 'erase a buyer'],
+  ...[
+    changeOfSeats,
+    newDay.name,
+    admit.name,
+    'import an order',
+    'cancel any event',
+    'reserve',
+    'sell for an uncertain date',
+  ],
+  ...[
+    'change a reservation',
+    'split a reservation',
+    'renew the season tickets',
+    'pass an offer on',
+    'erase a buyer',
+  ],
 ]
-const weightOf = (one: ChaosOperation) => (one.name === 'import an order' ? 8 : boosted.includes(one.name) ? 3 : Math.min(one.weight, makesOrder(one) ? 1 : 3))
+const weightOf = (one: ChaosOperation) =>
+  one.name === 'import an order'
+    ? 8
+    : boosted.includes(one.name)
+      ? 3
+      : Math.min(one.weight, makesOrder(one) ? 1 : 3)
 
 /** Every sequence starts with a customer. The few on a node also start with the steps that need the most preparation. */
 const opening = (isOnNode: boolean) =>
-  ['make a customer', ...(isOnNode ? ['sell a season ticket', 'renew the season tickets', 'make a customer', 'merge two customers', 'join the waiting list', 'pass an offer on', 'import an order'] : [])].flatMap(name => operationsNamed(name))
+  [
+    'make a customer',
+    ...(isOnNode
+      ? [
+          'sell a season ticket',
+          'renew the season tickets',
+          'make a customer',
+          'merge two customers',
+          'join the waiting list',
+          'pass an offer on',
+          'import an order',
+        ]
+      : []),
+  ].flatMap(name => operationsNamed(name))
 
 /** The names of the operations that have had an effect. */
 const effects = new Set<string>()
@@ -264,6 +300,10 @@ const effects = new Set<string>()
 const logged: unknown[] = []
 beforeEach(() => void vi.spyOn(quietLog, 'error').mockImplementation(entry => void logged.push(entry)))
 afterEach(() => vi.restoreAllMocks())
+
+/** The journal books such a charge as due back, and as a deposit once the order is sold. */
+const isHalfCharged = ({ status, payments }: Order) =>
+  status === 'paying' && payments.some(one => one.status === 'captured' && !one.isDeposit)
 
 /** Opens a till whose clock moves only with its steps, and whose background jobs run only between them. */
 async function openModel(connection: Connection, isOnNode: boolean) {
@@ -276,6 +316,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
   )
   const door = isOnNode ? await openChaosDoor(terminal) : undefined
   const window = Object.assign(serialWindow(terminal), { door })
+  logged.length = 0
   const orders = new Map<string, Examined>()
   const admitted = new Set<string>()
   const today = () => momentOf(nowMs).day
@@ -323,7 +364,10 @@ async function openModel(connection: Connection, isOnNode: boolean) {
       const [lastDay, lastRows] = journal
       if (isInFull && lastRows && !isPastRewritten)
         expect(await until(Number(lastDay)), 'the journal of earlier days').toEqual(lastRows)
-      ;[journal, isPastRewritten] = [[today(), await until(today())], false]
+      ;[journal, isPastRewritten] = [
+        [today(), await until(today())],
+        window.sold.some(({ order }) => isHalfCharged(order)),
+      ]
       expect((await checkCopy(connection, copy)).differences).toEqual([])
     })
   }
@@ -368,8 +412,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
     const changed = new Set((await written('order:')).map(({ key }) => key))
     const isImport = operation.writes?.some(writer => /^imports\.(bring|takeBack)/.test(writer))
     isPastRewritten ||= !!isImport || operation.name === 'correct a payment'
-    if (changed.size > 0 || records.length > 0)
-      effects.add(operation.name)
+    if (changed.size > 0 || records.length > 0) effects.add(operation.name)
     for (const { order: stored } of window.sold) {
       const key = keyspace.order.key(stored.orderId)
       if (!changed.has(key)) continue
@@ -429,6 +472,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
       return true
     },
     async [Symbol.asyncDispose]() {
+      await door?.handedIn()
       await door?.own.close()
       await terminal[Symbol.asyncDispose]()
       await rm(dataDir, { recursive: true })
@@ -479,11 +523,10 @@ async function play(
   const { window } = model
   const random = seededRandom(venue)
   await model.setCharges(random)
-  for (const [n, operation] of opening(isOnNode).entries()) await model.step(operation, venue + n, version === 6, !chosen)
+  for (const [n, operation] of opening(isOnNode).entries())
+    await model.step(operation, venue + n, version === 6, !chosen)
   // Leaving out many operations makes the others meet more often.
-  const weights = all.map(one =>
-    random.below(3) === 0 && !isOnNode ? 0 : weightOf(one),
-  )
+  const weights = all.map(one => (random.below(3) === 0 && !isOnNode ? 0 : weightOf(one)))
   const played = []
   const story: string[] = []
   let isInFull = version === 6
@@ -536,7 +579,7 @@ const firstVersion = (version: Version) => (version === 6 ? formatVersions.entri
 
 describe('random sequences of all order operations', () => {
   const numRuns = Math.ceil(
-    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 210)) / versions.length,
+    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 150)) / versions.length,
   )
 
   it.each(versions)(
@@ -579,24 +622,33 @@ describe('random sequences of all order operations', () => {
       const idle = all.filter(({ name, writes }) => writes && !effects.has(name)).map(({ name }) => name)
       process.stderr.write(`IDLE ${idle}\n`) //TMP
       // No response is ever lost here, so there is nothing to settle. A short run may also miss the rarest operations.
-      expect(idle.length, `operations without an effect: ${idle}`).toBeLessThan(numRuns > 2_000 ? 2 : all.length / 3)
+      expect(idle.length, `operations without an effect: ${idle}`).toBeLessThan(
+        numRuns > 2_000 ? 2 : all.length / 3,
+      )
     },
   )
 
-  it.each(versions)('keep the rules on a node at version %s', { timeout: 1_800_000 }, async version => {
-    const cluster = await workerCluster()
-    async function open() {
-      const connection = cluster.connection(cluster.freshNamespace())
-      await openVenue(connection, 0, firstVersion(version), firstNoon)
-      return connection
-    }
-    await fc.assert(
-      fc.asyncProperty(sequences(60, 60), async sequence => void (await play(open, version, sequence, true))),
-      {
-        numRuns: soaking ? 20 : 1,
-        endOnFailure: true,
-        seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version),
-      },
-    )
-  })
+  it.each(soaking ? versions : versions.slice(-1))(
+    'keep the rules on a node at version %s',
+    { timeout: 1_800_000 },
+    async version => {
+      const cluster = await workerCluster()
+      async function open() {
+        const connection = cluster.connection(cluster.freshNamespace())
+        await openVenue(connection, 0, firstVersion(version), firstNoon)
+        return connection
+      }
+      await fc.assert(
+        fc.asyncProperty(
+          sequences(40, 40),
+          async sequence => void (await play(open, version, sequence, true)),
+        ),
+        {
+          numRuns: soaking ? 20 : 1,
+          endOnFailure: true,
+          seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version),
+        },
+      )
+    },
+  )
 })

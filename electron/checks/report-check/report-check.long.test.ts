@@ -238,9 +238,13 @@ it.each(seeds(20))(
       expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
       expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
       if (order.status !== 'sold') continue
-      const roundedMinor = total(order.payments.map(({ roundingMinor = 0 }) => roundingMinor))
+      const roundedMinor = total(
+        order.payments.map(({ status, roundingMinor = 0 }) => (status === 'captured' ? roundingMinor : 0)),
+      )
       // A refund that the customer donated is shown as a note, without an amount.
-      const donated = order.refunds.flatMap(({ method, amountMinor }) => (method === 'donation' ? amountMinor : []))
+      const donated = order.refunds.flatMap(({ method, amountMinor }) =>
+        method === 'donation' ? amountMinor : [],
+      )
       const tickets = ticketEntries(withoutGoods(order)).map(({ kept }) => kept)
       expect(lines(/^(?!Change|Cash rounding)/) - lines(/^Change/) - roundedMinor).toBe(
         total([...tickets, ...donated, ...goodsEntries(order).map(({ net }) => net)]),

@@ -79,7 +79,8 @@ export const orderOperations = [
       for (const place of someTickets(window, order)) {
         const now = window.sold.find(sale => sale.order.orderId === order.orderId)
         const given = now?.lines.find(line => isSamePlace(line, place))
-        if (now && given) await exchange(window, changeOfSeats, now.order, [given], placesOfType(window, given, 1))
+        if (now && given)
+          await exchange(window, changeOfSeats, now.order, [given], placesOfType(window, given, 1))
       }
     },
   },
@@ -183,7 +184,10 @@ async function exchange(
   if (operation === changeOfSeats && basket.lines[0]?.priceMinor !== priceMinor)
     await unchecked(window, 'keep the price', async () => {
       const price = { operationId: newId(), places: basket.lines, priceMinor, reason: 'As sold' }
-      basket.lines = withSharesOf(from, (await selling.reprice(seller, { basketId: ids.basketId, ...price })).stored.lines)
+      basket.lines = withSharesOf(
+        from,
+        (await selling.reprice(seller, { basketId: ids.basketId, ...price })).stored.lines,
+      )
     })
   const moreMinor = withLinesInstead(order, from, basket.lines).totalMinor - order.totalMinor
   const isSamePrice = moreMinor === 0 && basket.lines[0]?.priceMinor === priceMinor

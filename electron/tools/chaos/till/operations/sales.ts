@@ -133,7 +133,8 @@ export const saleOperations = [
     },
   },
   {
-    name: 'settle', writes: ['selling.settle', 'orders.settleStep'],
+    name: 'settle',
+    writes: ['selling.settle', 'orders.settleStep'],
     weight: 10,
     can: ({ unsettled }) => unsettled.length > 0,
     async run({ unsettled, random }) {

@@ -200,7 +200,7 @@ function expectAgreement({ order, facts }: Examined, shown: Awaited<ReturnType<t
     0 -
       sum(
         payments.map(row =>
-          order.refunds.some(one => one.refundId === row.payment_id) ? row.amount_minor : 0,
+          order.refunds.some(one => one.refundId === row.payment_id) ? Math.min(0, row.amount_minor) : 0,
         ),
       ) -
       amountOf(order.payments.filter(one => one.isCreditTakenBack)),
@@ -587,7 +587,6 @@ describe('random sequences of all order operations', () => {
     { timeout: 180_000 + numRuns * 2_000 },
     async version => {
       effects.clear()
-      const cpu = process.cpuUsage() //TMP
       const empty = memoryStore()
       await openVenue(empty, 0, firstVersion(version), firstNoon)
       const kvs = await allUnder(empty, '')
@@ -618,12 +617,10 @@ describe('random sequences of all order operations', () => {
         }),
         { numRuns, seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version) },
       )
-      process.stderr.write(`CPU ${JSON.stringify(process.cpuUsage(cpu))}\n`) //TMP
       const idle = all.filter(({ name, writes }) => writes && !effects.has(name)).map(({ name }) => name)
-      process.stderr.write(`IDLE ${idle}\n`) //TMP
-      // No response is ever lost here, so there is nothing to settle. A short run may also miss the rarest operations.
+      // Nothing needs settling here, two operations wait for version 6, and a short run may miss the rarest ones.
       expect(idle.length, `operations without an effect: ${idle}`).toBeLessThan(
-        numRuns > 2_000 ? 2 : all.length / 3,
+        numRuns > 2_000 ? 4 : all.length / 3,
       )
     },
   )

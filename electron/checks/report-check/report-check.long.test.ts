@@ -233,8 +233,9 @@ it.each(seeds(20))(
       const grossMinor = minorOf(paper.total)
       const lines = (names: RegExp) =>
         total(paper.settlement.filter(({ name }) => names.test(name)).map(minorOf))
-      // Skip the first total, which repeats the tickets, and the last total, which repeats the goods.
-      const adjustments = paper.sums.slice(1, order.goods && -1)
+      // Skip the first total, which repeats the tickets, and the last totals, which repeat the goods and donations.
+      const repeated = new Set(order.goods?.map(({ kind }) => kind === 'donation')).size
+      const adjustments = paper.sums.slice(1, paper.sums.length - repeated)
       expect(total([...paper.items, ...adjustments].map(minorOf))).toBe(grossMinor)
       expect(paper.taxes.map(minorOf).filter(Boolean).sort()).toEqual(taxLines(order).filter(Boolean).sort())
       if (order.status !== 'sold') continue

@@ -4,6 +4,7 @@ import { restMinor } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { isSamePlace, refundableMinor, withLinesInstead } from '#shared/orders/order-rules'
 import type { PlaceSelection } from '#shared/selling/contract'
+import { orderIn } from '../../../../services/orders'
 import { placeOf } from '../../../../services/selling'
 import { venue } from '../../venue'
 import { backTo, cardsFor, splitFor, tendersFor } from '../tenders'
@@ -204,7 +205,7 @@ async function exchange(
 export async function aReservation(window: ChaosWindow): Promise<Order | undefined> {
   const { replica, connection } = window.terminal
   const kv = await connection.get(`order:${window.random.pick(reserved(window))}`).catch(() => undefined)
-  return kv && replica.state.reservations.has(kv.key) ? (JSON.parse(kv.value) as Order) : undefined
+  return kv && replica.state.reservations.has(kv.key) ? orderIn(kv) : undefined
 }
 
 async function collect(window: ChaosWindow, operation: string, tenders: typeof tendersFor): Promise<void> {

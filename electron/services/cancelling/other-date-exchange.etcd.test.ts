@@ -249,7 +249,7 @@ it('keeps a discount whose voucher has since been used up', async () => {
     payments: cash(20_00),
     vouchers: ['TEN'],
   })
-  expect(await page.cancelling.rebook(request)).toMatchObject({ totalMinor: 20_00, refunds: [] })
+  expect(await page.cancelling.rebook(request)).toMatchObject({ discounts: [{ amountMinor: 10_00 }] })
 })
 
 it('charges the customer’s own gift card again, but only if the credit is unspent', async () => {

@@ -49,9 +49,10 @@ function voucherAfter(code: string, kv: KeyValue | undefined, { before, after }:
 
 function giftAfter(code: string, kv: KeyValue | undefined, states: OrderStates) {
   const now = kv && gift.edit(kv)
-  const card = soldAgain(code, now, states)
+  const card = soldAgain(code, now, states) ?? issuedAgain(code, states)
   const spentMinor = spentFrom(code, states.after) - spentFrom(code, states.before)
-  if (card === now && spentMinor === 0) return undefined
+  if (now && card === now && spentMinor === 0) return undefined
+  if (!card && !movesMoney(code, states.after)) return undefined
   if (card?.currency !== states.after.currency || card.balanceMinor < spentMinor)
     throw obstacle('gift', { code })
   return gift.encode({ ...card, balanceMinor: card.balanceMinor - spentMinor })
@@ -70,6 +71,19 @@ function soldAgain(
   const balanceMinor = (now?.balanceMinor ?? 0) + is.issuedMinor - was.issuedMinor
   return { ...now, ...is, balanceMinor, currency, orderId }
 }
+
+/** The empty card, if a lost step issued it for a refund. */
+function issuedAgain(code: string, { before, after }: OrderStates): StoredGift | undefined {
+  const issues = (order?: Order) =>
+    order?.refunds.some(refund => refund.newGiftMinor && refund.reference === code)
+  const { orderId, currency } = after
+  return issues(after) && !issues(before) ? { balanceMinor: 0, issuedMinor: 0, currency, orderId } : undefined
+}
+
+const movesMoney = (code: string, { payments, refunds }: Order) =>
+  [...payments, ...refunds].some(
+    ({ method, reference, status }) => method === 'gift' && reference === code && status !== 'declined',
+  )
 
 function asSoldIn(order: Order | undefined, code: string): Pick<StoredGift, 'issuedMinor' | 'state'> {
   const line = order && keptGoods(order).find(item => item.code === code)

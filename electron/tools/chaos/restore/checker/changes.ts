@@ -64,6 +64,9 @@ export function goneViolations(confirmed: readonly HistoryStep[], next: Age): Ch
     }))
 }
 
+const names = ['customerName', 'customerPhone', 'note']
+const shown = (value: unknown) => JSON.stringify(value)?.slice(0, 200) ?? 'absent'
+
 /** With all tills online, the replay must reproduce the confirmed state exactly and leave no conflicts. */
 export function exactViolations(confirmed: readonly HistoryStep[], before: Age, next: Age): ChaosViolation[] {
   const [was, is] = [worldAfter(confirmed), worldAfter(untilRecovered(next))]
@@ -76,18 +79,25 @@ export function exactViolations(confirmed: readonly HistoryStep[], before: Age, 
   const unsure = new Set(later.flatMap(({ changes }) => changes.map(({ key }) => key)))
   const lasting = (world: ChaosKeyspace, key: string) =>
     world.get(key)?.leaseId ? undefined : world.get(key)?.value
+  const differences = (key: string) => {
+    const [had = {}, has = {}]: (RestoredValue | undefined)[] = [lasting(was, key), lasting(is, key)]
+    // The replay finishes an erasure that was interrupted, or that missed a simultaneous sale.
+    const isErased = has.erasedAt && was.get(`user:${had.buyer}`)?.value.erasedAt
+    return Object.keys({ ...had, ...has })
+      .filter(field => !isDeepStrictEqual(had[field], has[field]))
+      .filter(field => !(isErased && (field === 'erasedAt' || (names.includes(field) && !(field in has)))))
+      .map(field => `${field} was ${shown(had[field])} and is ${shown(has[field])}`)
+  }
   const differing = [...new Set([...was.keys(), ...is.keys()])].filter(
-    key => !isUpkeep(key) && !unsure.has(key) && !isDeepStrictEqual(lasting(was, key), lasting(is, key)),
+    key => !isUpkeep(key) && !unsure.has(key) && differences(key).length > 0,
   )
-  const shown = (world: ChaosKeyspace, key: string) =>
-    JSON.stringify(lasting(world, key))?.slice(0, 200) ?? 'absent'
   const end = worldAfter(next.steps)
   return [
     ...differing.map(
       (key): ChaosViolation => ({
         rule: 'not-as-it-was',
         counts: 'other',
-        about: `${key} was ${shown(was, key)} and is ${shown(is, key)}`,
+        about: `${key}: ${differences(key).slice(0, 4).join('; ')}`,
       }),
     ),
     ...[...openIn(end, 'lost'), ...openIn(end, 'conflict')].map(

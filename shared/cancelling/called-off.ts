@@ -1,5 +1,5 @@
 import { keptGoods, leftForTicketsMinor } from '../codes/goods'
-import { type Event, salesEndMs } from '../events/event'
+import type { Event } from '../events/event'
 import { netRefunds, owedIn } from '../orders/gift-credit'
 import type { Exchange, Order, Refund, TicketLine } from '../orders/order'
 import { feesBorneMinor, isSamePlace, keptLines, refundableMinor, refundsEver } from '../orders/order-rules'
@@ -58,12 +58,6 @@ export const isManualTicketInUse = (order: Order): boolean =>
 /** For a manual ticket without a place, returns the ticket line that was sold. Empty for any other order. */
 export const unplaced = ({ lines, blankTicket }: Order): TicketLine[] =>
   blankTicket && lines.length === 0 ? [blankTicket] : []
-
-/** The paid or reserved tickets, including the one that is still owed to the customer after a double sale. */
-const ticketsOwed = (order: Order): TicketLine[] => [
-  ...keptLines(order),
-  ...unplaced(order).filter(line => isDoubleSaleAt(order, line.eventId)),
-]
 
 /** The tickets that one step removed from an order because of a cancellation or postponement, along with their refunds. */
 export interface CancellationLoss {
@@ -128,32 +122,6 @@ export function creditIn({ refunds }: Order, lostIn: string, sumMinor: number) {
       leftMinor -= amountMinor
       return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor }] : []
     })
-}
-
-/**
- * The tickets that were bought for a postponed performance's earlier date.
- * @param order the stored order, with the start times as they were at the sale
- */
-export const forOldDate = (order: Order, { eventId, start, postponement }: Event): TicketLine[] =>
-  postponement
-    ? ticketsOwed(order).filter(
-        line => line.eventId === eventId && ![start, postponement.to].includes(line.eventStart),
-      )
-    : []
-
-/**
- * The tickets for the old date that a cashier can refund without a PIN. This is allowed until the doors open on the new
- * date. A double sale can be refunded until sales close.
- */
-export function mayGiveUp(order: Order, event: Event, nowMs: number): TicketLine[] {
-  const isOpen = !event.cancellation && nowMs < Date.parse(event.doors ?? event.start)
-  const isCardAsCash = order.payments.some(
-    payment => payment.method === 'cash' && payment.corrected?.[0]?.method === 'card',
-  )
-  if (order.status !== 'sold' || isCardAsCash) return []
-  if (isDoubleSaleAt(order, event.eventId))
-    return !event.cancellation && nowMs < salesEndMs(event) ? unplaced(order) : []
-  return isOpen ? forOldDate(order, event) : []
 }
 
 /** Whether the refund was put on a gift card only to pay for another date. */

@@ -104,3 +104,13 @@ it('prices each new ticket of a subscribing couple at that subscriber’s own pr
     { priceMinor: 30_76, season: { holderId: 'adult' } },
   ])
 })
+
+it('keeps a date in its season ticket when the new seat’s price is overridden', () => {
+  const season = { holderId: 'ada', singleMinor: 15_00 }
+  const given = tickets(1, { priceMinor: 12_00 }).map(line => ({ ...line, season }) as typeof line)
+  const repriced = { listedMinor: 20_00, reason: 'As sold', approvedBy: 'ines' }
+  const taken = tickets(1, { priceMinor: 12_00 }).map(line => ({ ...line, repriced }))
+  expect(withSharesOf(given, taken)).toMatchObject([
+    { priceMinor: 12_00, season: { holderId: 'ada', singleMinor: 20_00 } },
+  ])
+})

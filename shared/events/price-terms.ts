@@ -73,7 +73,8 @@ export function withPartyShares<Line extends PricedTicket>(lines: readonly Line[
  * Carries price shares over in an exchange:
  * - A party member who only changes seats keeps their share of the total.
  * - A free ticket stays free within its performance, unless the new place is dearer.
- * - A date in a season ticket keeps its saving, so its share changes by the difference between the two single prices.
+ * - A date in a season ticket keeps its saving, so its share changes by the difference between the two single prices. It
+ *   stays part of the season ticket if its price is overridden.
  */
 export function withSharesOf<Line extends PricedTicket>(
   given: readonly (PricedTicket & Partial<SeatLabel>)[],
@@ -85,7 +86,7 @@ export function withSharesOf<Line extends PricedTicket>(
     return at < 0 ? undefined : left.splice(at, 1)[0]
   }
   return taken.map((line, n) => {
-    if (line.repriced || line.season) return line
+    if (line.season) return line
     const hasOwn = (old: PricedTicket) => taken.slice(n + 1).some(later => later.priceType === old.priceType)
     const requests = [
       (old: PricedTicket) => old.priceType === line.priceType,
@@ -100,8 +101,9 @@ export function withSharesOf<Line extends PricedTicket>(
     if (subscribed?.season) {
       const { season, priceMinor: shareMinor } = subscribed
       const savingMinor = season.singleMinor - shareMinor + (season.unusedMinor ?? 0)
-      const priceMinor = Math.max(0, line.priceMinor - savingMinor)
-      const unusedMinor = Math.max(0, savingMinor - line.priceMinor) || undefined
+      const priceMinor = line.repriced ? line.priceMinor : Math.max(0, line.priceMinor - savingMinor)
+      const unusedMinor = (!line.repriced && Math.max(0, savingMinor - line.priceMinor)) || undefined
+      const singleMinor = line.repriced?.listedMinor ?? line.priceMinor
       const extraMinor = (season.extraMinor ?? 0) + priceMinor - shareMinor || undefined
       // Changing seats on the same date is the subscriber's choice. When they change dates, their own seat is kept for
       // them.
@@ -112,9 +114,10 @@ export function withSharesOf<Line extends PricedTicket>(
       return {
         ...line,
         priceMinor,
-        season: { ...season, singleMinor: line.priceMinor, unusedMinor, extraMinor, insteadOf },
+        season: { ...season, singleMinor, unusedMinor, extraMinor, insteadOf },
       }
     }
+    if (line.repriced) return line
     const member = replaced(old => Boolean(old.party) && partyName(old) === partyName(line))
     if (member) return { ...line, priceMinor: member.repriced?.listedMinor ?? member.priceMinor }
     const oldComp = !line.party && replaced(old => isOldCompFor(old, line))

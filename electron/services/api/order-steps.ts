@@ -1,7 +1,7 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import { apiError } from '#shared/api/http/errors'
 import type { ApiInput } from '#shared/api/http/index'
-import { forOldDate } from '#shared/cancelling/called-off'
+import { forOldDate } from '#shared/cancelling/postponed'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'

@@ -1,6 +1,6 @@
 import type { ApiKey } from '#shared/api/api-keys'
 import { type ApiOrder, paidWith, refundedWith } from '#shared/api/http/order'
-import { forOldDate } from '#shared/cancelling/called-off'
+import { forOldDate } from '#shared/cancelling/postponed'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order, Payment, Refund } from '#shared/orders/order'

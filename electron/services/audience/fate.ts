@@ -1,5 +1,6 @@
 import type { CustomerOrder, CustomerPerformance } from '#shared/audience/contract'
-import { mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
+import { paysOtherDate } from '#shared/cancelling/called-off'
+import { mayGiveUp } from '#shared/cancelling/postponed'
 import { donatedMinor } from '#shared/codes/goods'
 import { isListed } from '#shared/events/event'
 import { movesOf } from '#shared/moves/moved-tickets'

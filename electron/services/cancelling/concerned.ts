@@ -2,12 +2,12 @@ import { keyNameOf } from '#shared/api/api-keys'
 import {
   type CancellationLoss,
   calledOffMinor,
-  forOldDate,
   isDoubleSaleAt,
   lossesAt,
   unplaced,
 } from '#shared/cancelling/called-off'
 import type { Concerned, ConcernedParty, MoneyPart } from '#shared/cancelling/contract'
+import { forOldDate } from '#shared/cancelling/postponed'
 import { arrivalIn, type Passage, passagesThatCount } from '#shared/door/entry'
 import type { Event } from '#shared/events/event'
 import { depositedMinor } from '#shared/orders/deposits'

@@ -1,5 +1,6 @@
 import type { Language } from '#shared/base/language'
-import { calledOffMinor, lossesAt, mayGiveUp, paysOtherDate } from '#shared/cancelling/called-off'
+import { calledOffMinor, lossesAt, paysOtherDate } from '#shared/cancelling/called-off'
+import { mayGiveUp } from '#shared/cancelling/postponed'
 import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
 import { catalogues } from '#shared/languages/all'

@@ -1,4 +1,5 @@
-import { canPayAgain, forOldDate, lossesAt, mayGiveUp, unplaced } from '#shared/cancelling/called-off'
+import { canPayAgain, lossesAt, unplaced } from '#shared/cancelling/called-off'
+import { forOldDate, mayGiveUp } from '#shared/cancelling/postponed'
 import { type Event, salesEndMs } from '#shared/events/event'
 import { productionOf } from '#shared/events/production-of'
 import type { OrderView } from '#shared/orders/find-orders'

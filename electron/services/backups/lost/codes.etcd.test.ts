@@ -25,9 +25,13 @@ it.each([
   'recreates the gift card that a lost step issued for a refund, with its credit %s',
   async (_, payments, balanceMinor) => {
     const after = { ...before, payments, refunds: [{ ...credit, newGiftMinor: 40_00 }] } as Order
-    await venue.keys.txn(await codesAgain(venue.keys, { before, after }))
-    const kv = await venue.keys.get(keyspace.gift.key('CARD'))
-    expect(kv && keyspace.gift.read(kv)).toMatchObject({ balanceMinor, issuedMinor: 0, orderId: 'o' })
+    const [write] = (await codesAgain(venue.keys, { before, after })).success
+    expect(write).toMatchObject({ op: 'put', key: keyspace.gift.key('CARD') })
+    expect(write?.op === 'put' && JSON.parse(write.value)).toMatchObject({
+      balanceMinor,
+      issuedMinor: 0,
+      orderId: 'o',
+    })
   },
 )
 

@@ -1,4 +1,5 @@
-import { calledOffMinor, isDoubleSaleAt, mayGiveUp } from '#shared/cancelling/called-off'
+import { calledOffMinor, isDoubleSaleAt } from '#shared/cancelling/called-off'
+import { mayGiveUp } from '#shared/cancelling/postponed'
 import { Refusal } from '#shared/contract/refusals'
 import type { Event } from '#shared/events/event'
 import type { Order, Place, Refund, TicketLine } from '#shared/orders/order'

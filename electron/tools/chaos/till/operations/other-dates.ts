@@ -1,5 +1,6 @@
 import { newId } from '#shared/base/ids'
-import { forOldDate, lossesAt } from '#shared/cancelling/called-off'
+import { lossesAt } from '#shared/cancelling/called-off'
+import { forOldDate } from '#shared/cancelling/postponed'
 import type { Order } from '#shared/orders/order'
 import { placeOf } from '../../../../services/selling'
 import { venue } from '../../venue'

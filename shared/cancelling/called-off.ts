@@ -120,7 +120,7 @@ export function creditIn({ refunds }: Order, lostIn: string, sumMinor: number) {
     .flatMap(({ reference: code = '', amountMinor: atMostMinor }) => {
       const amountMinor = Math.min(leftMinor, atMostMinor)
       leftMinor -= amountMinor
-      return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor }] : []
+      return amountMinor > 0 ? [{ method: 'gift' as const, code, amountMinor, isCredit: true }] : []
     })
 }
 

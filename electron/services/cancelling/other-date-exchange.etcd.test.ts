@@ -285,6 +285,58 @@ it('refunds the original payment even if the customer first took a gift card', a
   expect(await page.codes.gift({ code: 'NEW' })).toMatchObject({ balanceMinor: 0 })
 })
 
+it.each(['issued for the refund', 'used to pay', 'issued for a manual ticket without a place'])(
+  'asks for and charges the replacement of a gift card that was %s',
+  async how => {
+    const code = 'STOLEN-1111'
+    const block = (code: string, moveTo?: string) =>
+      page.codes.blockGift({ operationId: newId(), code, moveTo })
+    const isOwn = how === 'used to pay'
+    const isManual = how.includes('manual')
+    await openDate('saturday')
+    if (isOwn) await page.codes.issueGift({ operationId: newId(), code, amountMinor: 30_00, currency: 'EUR' })
+    let order = await sell(['adult'], {
+      payments: isOwn ? [{ method: 'gift', code, amountMinor: 30_00 }] : cash(30_00),
+    })
+    if (isManual) {
+      // The seat on the manual ticket is the one that has just been sold.
+      const [offer] = (await page.packs.offers({ eventId: 'friday', seat: 'row 1, seat 1' })).offers
+      if (!offer) throw new Error('no offer')
+      const orderId = newId()
+      await page.packs.enter({ eventId: 'friday', orderId, blank: 101, choice: offer.choice, method: 'cash' })
+      order = await page.orders.get({ orderId })
+      expect(order.lines).toEqual([])
+    }
+    if (isOwn) await block(code, 'LOST-2222')
+    const request = await cancel(order)
+    const { toEventId: _, code: __, ...loss } = request
+    const toShow = async () => (await page.cancelling.otherDates(loss)).giftEndings
+    if (!isOwn) {
+      await page.cancelling.toGiftCard({ ...on(order), code })
+      expect(await toShow()).toEqual(['1111'])
+      await block(code, 'LOST-2222')
+    }
+    await block('LOST-2222')
+    const refusal = await refusalOf(page.cancelling.rebook(request))
+    expect(refusal).toMatchObject({ code: 'LOST-2222', reason: 'blocked' })
+    expect(await toShow()).toEqual([])
+
+    await block('LOST-2222', 'SECRET-3333')
+    expect(await toShow()).toEqual(['3333'])
+    const unseen = page.cancelling.rebook({ ...request, giftEndings: ['1111'] })
+    expect(await refusalOf(unseen)).toMatchObject({ code: 'EDITED_MEANWHILE' })
+    const made = await page.cancelling.rebook({ ...request, giftEndings: ['3333'] })
+    expect(keptLines(made)).toMatchObject([{ eventId: 'saturday' }])
+    expect(made.orderId !== order.orderId).toBe(isManual)
+    expect(JSON.stringify(made)).not.toContain('SECRET')
+    const balance = async () => (await page.codes.gift({ code: 'SECRET-3333' })).balanceMinor
+    expect(await balance()).toBe(0)
+
+    await cancel(made, 'saturday')
+    expect([dueOf(await stored(made)), await balance()]).toEqual(isOwn ? [[], 30_00] : [[['cash', 30_00]], 0])
+  },
+)
+
 it('happens once when two tills try at the same time, and a retry returns the order', async () => {
   await openDate('saturday', 30_00, { blocks: [5] })
   await openDate('sunday')

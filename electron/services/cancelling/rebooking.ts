@@ -8,7 +8,7 @@ import { salesEndMs } from '#shared/events/event'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { feesBorneMinor, nameOn, refundableMinor } from '#shared/orders/order-rules'
 import { found } from '../../terminal/edit-record'
-import { otherDatesOf, readOrder, readOrders, storesEntries } from '../orders'
+import { currentGift, otherDatesOf, readOrder, readOrders, storesEntries } from '../orders'
 import { type Approved, giftsSpent, placeOf } from '../selling'
 import { likePlaces } from './like-places'
 import { type CancellationDependencies, readEvent } from './parts'
@@ -38,7 +38,20 @@ export async function otherDates(parts: CancellationDependencies, asked: OtherDa
     }))
     return { eventId, start, places: like?.places ?? ('none' as const), seats }
   })
-  return { dates }
+  return { dates, giftEndings: (await cardsToShow(parts, order, loss)).map(({ ending }) => ending) }
+}
+
+/** The usable cards that were issued for the refund, or that replace a credited card. The order may be a thief's. */
+async function cardsToShow({ connection }: CancellationDependencies, order: Order, loss: CancellationLoss) {
+  const cards = []
+  for (const { reference = '', status } of loss.refunds.filter(({ method }) => method === 'gift')) {
+    const { currentCode, gift } = await currentGift(connection, reference)
+    const isReplacement = currentCode !== reference
+    // The gift card from an interrupted rebooking was never handed over.
+    if (!gift?.isBlocked && (isReplacement || (status === 'paid' && !loss.rebookedIn)))
+      cards.push({ ending: currentCode.slice(-4), isReplacement })
+  }
+  return cards
 }
 
 /**
@@ -63,6 +76,9 @@ export async function rebook(
     )
     return (isOwn && (await selling.settleStep({ orderId, operationId }))) || order
   }
+  for (const { ending, isReplacement } of await cardsToShow(parts, order, loss))
+    if (isReplacement && !step.giftEndings?.includes(ending))
+      throw new Refusal('EDITED_MEANWHILE', { what: order.number })
   // The user who cancelled or postponed the performance implicitly approved keeping the original prices.
   const by = { ...cashier, approvedBy: (event.cancellation ?? event.postponement)?.by }
   const collected = (made: Order, paidFrom: Order) =>

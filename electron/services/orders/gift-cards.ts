@@ -13,11 +13,13 @@ import { asFirstPaid } from './first-paid'
  * code that was asked for.
  */
 export async function currentGift(connection: Connection, code: string) {
-  for (let key = keyspace.gift.key(code), isReplaced = false; ; isReplaced = true) {
+  for (let currentCode = code; ; ) {
+    const key = keyspace.gift.key(currentCode)
     const kv = await connection.get(key)
     const gift = kv && keyspace.gift.read(kv)
-    if (!gift?.replacedBy) return { key, kv, gift, isBlocked: isReplaced || gift?.isBlocked === true }
-    key = keyspace.gift.key(gift.replacedBy)
+    const isBlocked = currentCode !== code || gift?.isBlocked === true
+    if (!gift?.replacedBy) return { currentCode, key, kv, gift, isBlocked }
+    currentCode = gift.replacedBy
   }
 }
 

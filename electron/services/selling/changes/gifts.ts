@@ -9,7 +9,7 @@ import { currentGift } from '../../orders'
 import type { Other } from './step-plan'
 import type { CollectionTender } from './tenders'
 
-interface GiftMovement {
+interface GiftMovement extends Pick<CollectionTender, 'isCredit'> {
   code: string
   /** Negative for spending. */
   byMinor: number
@@ -34,9 +34,13 @@ export async function giftMoves(
   const read = await Promise.all(
     moved.map(async movement => ({ ...movement, ...(await currentGift(connection, movement.code)) })),
   )
-  for (const { code, byMinor, isBlocked, isOtherCard, isTakenBack } of read)
-    if (isBlocked && (isOtherCard || (byMinor < 0 && !isTakenBack)))
-      throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor: 0, reason: 'blocked' })
+  for (const { code, currentCode, gift, byMinor, isBlocked, isCredit, isOtherCard, isTakenBack } of read)
+    if ((isCredit ? gift?.isBlocked : isBlocked) && (isOtherCard || (byMinor < 0 && !isTakenBack)))
+      throw new Refusal('GIFT_TOO_LOW', {
+        code: isCredit ? currentCode : code,
+        balanceMinor: 0,
+        reason: 'blocked',
+      })
   return read
     .filter(card => card === read.find(({ key }) => key === card.key))
     .map(({ code, key, kv }): Other => {
@@ -91,8 +95,8 @@ export function giftsSpent(
 }
 
 /** The amounts that the tenders deduct from gift cards, as negative movements. */
-export function giftsSpentBy(tenders: readonly CollectionTender[]): { code: string; byMinor: number }[] {
+export function giftsSpentBy(tenders: readonly CollectionTender[]): GiftMovement[] {
   return tenders.flatMap(tender =>
-    tender.method === 'gift' ? [{ code: tender.code, byMinor: -tender.amountMinor }] : [],
+    tender.method === 'gift' ? [{ ...tender, byMinor: -tender.amountMinor }] : [],
   )
 }

@@ -4,7 +4,10 @@ import type { Payment } from '#shared/orders/order'
 import type { collectTender } from '#shared/selling/tender'
 
 /** One part of a payment. `amountMinor` is the amount settled; any extra cash is returned as change. */
-export type CollectionTender = z.infer<typeof collectTender>
+export type CollectionTender = z.infer<typeof collectTender> & {
+  /** Spends a refund's credit, even from a replacement card, whose code stays out of the order. No request can set this. */
+  isCredit?: boolean
+}
 
 export type { RefundMethod } from '#shared/selling/tender'
 

@@ -89,12 +89,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
   const options = dates.filter(date => day.trim() === '' || date.day === Number(day))
   const chosen = options.find(option => option.value === chosenId) ?? options[0]
   const spendsGift = order.refunds.some(refund => refund.operationId === lostIn && refund.method === 'gift')
-  // The gift card from an interrupted rebooking was never handed over.
-  const handedOver = order.rebooked?.some(rebooking => rebooking.lostIn === lostIn)
-    ? undefined
-    : order.refunds.find(
-        refund => refund.operationId === lostIn && refund.method === 'gift' && refund.status === 'paid',
-      )
+  const giftEndings = [...new Set(answer?.giftEndings)]
   const rebooking = useAction(async () => {
     if (!chosen) return
     const asked = {
@@ -102,9 +97,10 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
       toEventId: chosen.value,
       code: drawGiftCode(),
       maySitApart: Boolean(chosen.apart),
+      giftEndings,
     }
     const made = await terminal.cancelling.rebook(asked).catch((failure: unknown) => {
-      // The seats on offer may have changed.
+      // The seats on offer or the gift cards may have changed.
       void readAgain()
       throw failure
     })
@@ -122,7 +118,7 @@ export function OtherDateForm({ view: { order, losses }, onLeave }: ActFormProps
     if (made.orderId === order.orderId) onLeave()
     else navigate(orderPath(made.orderId))
   })
-  const questions = [chosen?.apart, handedOver?.reference && text.showsGift(handedOver.reference.slice(-4))]
+  const questions = [chosen?.apart, ...giftEndings.map(text.showsGift)]
   return (
     <Form
       // The first date gets the focus when the dates arrive.

@@ -19,7 +19,7 @@ export const codeSentences: RefusalTexts<typeof codeRefusals> = {
     reason
       ? says(
           `Die Geschenkkarte „${code}“ ${unusable[reason]}.`,
-          'Nichts wurde gebucht. Prüfen Sie den Code, oder wählen Sie eine andere Zahlungsart.',
+          `Nichts wurde gebucht. ${reason === 'blocked' ? 'Fragen Sie nach der Ersatzkarte. Gibt es keine, lassen Sie die Karte unter Verwaltung → Geschenkkarten ersetzen.' : 'Prüfen Sie den Code, oder wählen Sie eine andere Zahlungsart.'}`,
         )
       : says(
           balanceMinor === 0

@@ -18,7 +18,7 @@ export const codeSentences: RefusalTexts<typeof codeRefusals> = {
     reason
       ? {
           what: `The gift card “${code}” ${whyUnusable[reason]}.`,
-          next: 'No payment or refund was made. Check the code, or choose another method.',
+          next: `No payment or refund was made. ${reason === 'blocked' ? 'Ask for its replacement. If there is none, a manager can replace the card under Manage → Gift cards.' : 'Check the code, or choose another method.'}`,
         }
       : {
           what:

@@ -33,6 +33,7 @@ export const tallied = ['count', 'amountMinor'] as const
 export function totalOf(all: readonly Partial<PostingFigures>[]): PostingFigures {
   const total = (field: `${'fees' | 'discounts' | 'rounding' | 'held'}Minor` | 'vouchers' | 'reprints') =>
     sum(all.map(figures => figures[field] ?? 0))
+  const rebookedMinor = sum(all.map(figures => figures.rebookedMinor ?? 0))
   return {
     money: merged(
       all.flatMap(figures => figures.money ?? []),
@@ -58,6 +59,7 @@ export function totalOf(all: readonly Partial<PostingFigures>[]): PostingFigures
     discountsMinor: total('discountsMinor'),
     roundingMinor: total('roundingMinor'),
     heldMinor: total('heldMinor'),
+    ...(rebookedMinor !== 0 && { rebookedMinor }),
     vouchers: total('vouchers'),
     reprints: total('reprints'),
   }

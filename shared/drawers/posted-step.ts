@@ -1,3 +1,4 @@
+import { isCancellingStep } from '../cancelling/called-off'
 import { entriesOf, withEntries } from '../orders/entries'
 import { balanceMinor } from '../orders/entries/balances'
 import { flowsOf, type GoodsFlow, goodsFlowsOf, type TicketFlow } from '../orders/flows'
@@ -69,6 +70,10 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
   const money = moved.filter(({ method }) => method !== 'donation')
   const donated = moved.filter(entry => !money.includes(entry))
   const ofFlows = (part: keyof TicketFlow['worth']) => sum(flows.map(({ worth }) => worth[part]))
+  const isRebooked = (flow: TicketFlow) =>
+    after.exchanges?.some(
+      ({ operationId: id, lostIn }) => id === flow.operationId && lostIn && isCancellingStep(after, lostIn),
+    )
   const figures = totalOf([
     {
       money: money.map(({ roundingMinor: _apart, ...moved }) => moved),
@@ -86,6 +91,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
       feesMinor: ofFlows('feeMinor'),
       discountsMinor: ofFlows('discountMinor'),
       roundingMinor: sum(money.map(({ roundingMinor }) => roundingMinor)),
+      rebookedMinor: sum(flows.filter(isRebooked).map(({ worth }) => worth.paidMinor)),
       vouchers: isSold ? after.discounts.filter(({ code }) => code !== undefined).length : 0,
     },
     ...goodsFlowsOf(after).filter(isNow).map(goodsFigures),

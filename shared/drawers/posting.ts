@@ -46,6 +46,8 @@ export const figures = z.looseObject({
   roundingMinor: signed,
   /** Money held for customers: either not yet spent or due as a refund. */
   heldMinor: signed,
+  /** The part of the tickets and fees that replaces tickets of a cancelled performance. Absent if there is none. */
+  rebookedMinor: signed.optional(),
   /** How many vouchers were used. */
   vouchers: signed,
   /** How many tickets were reprinted. */

@@ -2,6 +2,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { lossesAt } from '#shared/cancelling/called-off'
 import type { TerminalClient } from '#shared/contract/index'
+import { drawerPaper } from '#shared/drawers/paper/index'
+import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { ticketIdOf } from '#shared/orders/ticket-id'
@@ -9,7 +11,7 @@ import { checkFigures } from '../../checks/report-check'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { on, openBooks } from '../../tools/testing/books-venue'
-import { drawersWhen } from '../../tools/testing/drawer-venue'
+import { closeWith, drawersWhen, openShift, sellFor } from '../../tools/testing/drawer-venue'
 import { firstOf, refusalOf } from '../../tools/testing/foyer'
 import { hallTicket, openHall, type TestHallOptions } from '../../tools/testing/hall'
 import { quietLog } from '../../tools/testing/log'
@@ -116,6 +118,31 @@ it('keeps the note, the price types and the collection status, and does not prin
   expect(await listed()).toMatchObject([
     { state: 'other-date', tickets: 2, givenUpTickets: 2, knowsDate: true },
   ])
+})
+
+it('shows on the X and Z report how much of the revenue was rebooked after a cancellation', async () => {
+  await openDate('saturday')
+  const order = await sell(['adult', 'child'], { payments: [card(45_00)] })
+  const shift = await openShift(page, 1, 0)
+  await page.cancelling.rebook(await cancel(order))
+  // These tickets are returned within the shift, so their rebooking needs no explanation.
+  await openDate('sunday')
+  await page.cancelling.rebook({ ...(await giveUp(await stored(order), 'saturday')), toEventId: 'sunday' })
+  await sellFor(page, 'card')
+
+  const interim = await page.drawers.interim({ operationId: newId(), shift })
+  const closing = await closeWith(page, shift, 0)
+  const words = { ...catalogues.en, timeZone: 'UTC', people: {}, named: String }
+  for (const paper of [{ is: 'x', interim } as const, { is: 'z', closing } as const]) {
+    const lines = drawerPaper(paper, words).sections.flatMap(section => section.lines)
+    expect(lines.slice(lines.findIndex(({ label }) => label === 'Revenue')).slice(0, 2)).toMatchObject([
+      { value: '€60.00' },
+      { label: 'Of which rebooked after a cancellation', value: '€45.00' },
+    ])
+  }
+  const next = await openShift(page, 1, 0)
+  await sellFor(page, 'card')
+  expect((await closeWith(page, next, 0)).report.sections[0]).not.toHaveProperty('rebookedMinor')
 })
 
 it('prefers seats together in a cheaper zone to seats apart, and never offers a dearer zone', async () => {

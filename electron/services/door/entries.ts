@@ -35,7 +35,11 @@ export function entriesRoutes(
     )
     return {
       tally: performance && list.whole?.eventIds.includes(eventId) ? tallyOf(door, [performance]) : undefined,
-      heads: performance ? headsAt(door, [performance]) : 0,
+      // Like the tally, this is for the current date. Only an open door still counts those to let out after a postponement.
+      heads:
+        performance && list.nightOf(performance) === list.dayOf(performance).day
+          ? headsAt(door, [performance])
+          : 0,
       exceptions: [...exceptionsAt(list, eventId), ...earlier].map(one => ({
         ...one,
         by: one.by && nameOf(one.by),

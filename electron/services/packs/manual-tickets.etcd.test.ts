@@ -92,6 +92,20 @@ it('counts one admission per manual ticket, and a door that admits sales does no
   expect(await told(page.door.state(), ({ tally }) => tally.sold === 0)).toMatchObject({ heads: 3 })
 })
 
+it('counts no one as inside on the new date of a performance that was postponed after admission began', async () => {
+  const { page } = till
+  await startIn(30)
+  await expect.poll(() => page.door.open({ eventId, admitsSales: true })).toEqual({})
+  await sellSeats(page, 0, 1, 2)
+  const entries = () => told(page.entries.of({ eventId }))
+  await expect.poll(entries, { timeout: 20_000 }).toMatchObject({ tally: { came: 3 }, heads: 3 })
+  const { start: seenStart } = (await page.cancelling.concerned({ eventId })).event
+  const start = new Date(Date.now() + 21 * 86_400_000).toISOString()
+  await page.cancelling.postpone({ eventId, seenStart, start })
+  await expect.poll(async () => (await entries()).tally?.came ?? 0, { timeout: 20_000 }).toBe(0)
+  expect((await entries()).heads).toBe(0)
+})
+
 it('gives a postponed performance’s manual tickets a choice, seated or not, entered before or after, and counts none as admitted', async () => {
   const { page } = till
   await startIn(30)

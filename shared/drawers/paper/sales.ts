@@ -56,6 +56,7 @@ export function salesSections(figures: ShiftReportSection, writer: DrawerDocumen
     ...tally(text.articlesBack, back(articles)),
     ...ifAny(text.fees, feesMinor),
     total(text.revenue, amountOf([...tickets, ...articles]) + feesMinor),
+    ...ifAny(text.rebooked, figures.rebookedMinor ?? 0),
     ...ifAny(text.giftCards, amountOf(giftCards(figures))),
     ...tally(text.donations, sold(donations.filter(({ isLeft }) => !isLeft))),
     ...tally(

@@ -54,7 +54,7 @@ export function* amountsIn(figures: PostingFigures & { currency: string }): Name
     yield [`${currency} taxed at ${basisPoints}`, grossMinor]
     yield [`${currency} tax at ${basisPoints}`, taxMinor]
   }
-  for (const name of plainFigures) yield [`${currency} ${name}`, figures[name]]
+  for (const name of plainFigures) yield [`${currency} ${name}`, figures[name] ?? 0]
 }
 
 const plainFigures = [
@@ -62,6 +62,7 @@ const plainFigures = [
   'discountsMinor',
   'roundingMinor',
   'heldMinor',
+  'rebookedMinor',
   'vouchers',
   'reprints',
 ] as const

@@ -57,6 +57,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   articlesBack: 'Artikel zurück',
   fees: 'Gebühren',
   revenue: 'Umsatz',
+  rebooked: 'Davon nach Absage umgebucht',
   giftCards: 'Geschenkkarten',
   held: 'Anzahlungen, offene Erstattungen',
   heldLess: 'Offenes und Anzahlungen, netto',

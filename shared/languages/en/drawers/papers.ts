@@ -58,6 +58,7 @@ export const drawerPaperText = {
   articlesBack: 'Merchandise returned',
   fees: 'Fees',
   revenue: 'Revenue',
+  rebooked: 'Of which rebooked after a cancellation',
   giftCards: 'Gift cards',
   held: 'Deposits and refunds due',
   heldLess: 'Refunds due and deposits, net',

@@ -5,9 +5,9 @@ const taken = {
   tickets: sum('tickets', 'count'),
   gross: sum('taken', 'money'),
   refunds: sum('givenBack', 'money'),
-  due: { ...sum('dueBack', 'money'), isRare: true },
+  due: { ...sum('dueBack', 'money'), means: 'dueForTickets', isRare: true },
   net: sum('kept', 'money'),
-}
+} as const
 
 /** Takings for merchandise, gift cards and deposits. This is the balance of `by-goods`. */
 const beside = { ...sum('besideTickets', 'money'), isRare: true }

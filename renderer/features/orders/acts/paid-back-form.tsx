@@ -93,7 +93,7 @@ export function MoneyBackForm({
       {...{ busy, supervisor, onLeave }}
       onConfirm={confirm}
     >
-      <AgencyWarning order={order} />
+      <AgencyWarning order={order} parts={way && way === thirdPartyOf(order) ? parts : []} />
       <Parts parts={parts} currency={currency} />
       {due.length > 0 && (
         <>

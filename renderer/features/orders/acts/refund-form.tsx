@@ -52,7 +52,8 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     isDonation: chosen.length === 0 && goods.some(({ kind }) => kind === 'donation'),
   })
   const { way, to } = back
-  const parts = way && way === thirdPartyOf(order) ? waysOwed(order, amountMinor, returned) : []
+  const owed = way && way === thirdPartyOf(order) ? waysOwed(order, amountMinor, returned) : []
+  const parts = owed.map(({ to, amountMinor }, n) => ({ id: `${n}`, method: to.method, amountMinor }))
   const keptMinor = typed === undefined ? 0 : mostMinor - (ticketsMinor ?? mostMinor)
   const feesMinor = feesBorneMinor(order, chosen)
 
@@ -84,7 +85,7 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
             : back.isUnchosen
               ? ordersText.confirm.chooseWay
               : way && parts.length < 2
-                ? ordersText.confirm.refund(amountMinor, currency, way)
+                ? ordersText.confirm.refund(amountMinor, currency, parts[0]?.method ?? way)
                 : ordersText.confirm.asPaid(amountMinor, currency)
       }
       disabled={isWrong || back.isCodeMissing || (back.isUnchosen && amountMinor > 0)}
@@ -95,14 +96,9 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
     >
       {brokenMinor > 0 && <Callout tone="warn" title={ordersText.termsBroken(brokenMinor, currency)} />}
       {staying.length > 0 && <Callout tone="warn" title={ordersText.packageBroken(savedMinor, currency)} />}
-      <AgencyWarning order={order} />
+      <AgencyWarning order={order} parts={parts} />
       {back.choices}
-      {parts.length > 1 && (
-        <Parts
-          currency={currency}
-          parts={parts.map(({ to, amountMinor }, n) => ({ id: `${n}`, method: to.method, amountMinor }))}
-        />
-      )}
+      {parts.length > 1 && <Parts parts={parts} currency={currency} />}
       {hasGoods && <Sum name={goodsInShort(goods)}>{formatMoney(forGoodsMinor, currency)}</Sum>}
       <div className="grid auto-cols-fr grid-flow-col items-start gap-1.5">
         {(chosen.length > 0 || !hasGoods) && (

@@ -1,13 +1,14 @@
+import { amountOf } from '#shared/drawers/figures'
 import { markOf } from '#shared/drawers/shift'
-import { originOf } from '#shared/orders/elsewhere'
 import type { Order, PaymentMethod } from '#shared/orders/order'
-import { thirdPartyOf } from '#shared/orders/payment-methods'
+import { isThirdParty } from '#shared/orders/payment-methods'
 import { useDrawers } from '../../../stores/drawers'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+import { agencyWarning } from './agency-warning'
 
 interface RefundPart {
   id: string
@@ -29,10 +30,10 @@ export function Parts({ parts, currency }: { parts: readonly RefundPart[]; curre
   )
 }
 
-/** A warning shown in every refund form if an agency took the payment. */
-export function AgencyWarning({ order }: { order: Order }) {
-  const agency = thirdPartyOf(order) && originOf(order).agency
-  return agency ? <Callout tone="warn" title={ordersText.soldByAgency(agency)} /> : null
+/** A warning shown in every refund form if an agency took the payment. `parts` is empty unless *Agency* is chosen. */
+export function AgencyWarning({ order, parts }: { order: Order; parts: readonly RefundPart[] }) {
+  const title = agencyWarning(order, amountOf(parts.filter(part => !isThirdParty(part))))
+  return title ? <Callout tone="warn" title={title} /> : null
 }
 
 /** Warns when the expected cash in this till's drawer does not cover the refund. */

@@ -126,6 +126,8 @@ export const actsText = {
   areOver: performances => `${performances} Vorstellungen dieses Auftrags sind vorbei.`,
   soldByAgency: agency =>
     `${agency} hat das Geld für diesen Auftrag eingenommen. Wenn ${agency} selbst erstattet, wählen Sie „Vorverkaufsstelle“: Hier fließt dann kein Geld, und sie schuldet dem Haus weniger.`,
+  partlyByAgency: (agency, restMinor, currency) =>
+    `${agency} hat nur einen Teil des Geldes eingenommen. Wenn ${agency} selbst erstattet, wählen Sie „Vorverkaufsstelle“: Ihr Anteil wird von ihrer Schuld abgezogen, und ${restMinor > 0 ? `die übrigen ${formatMoney(restMinor, currency)}` : 'einen etwaigen Rest'} erstatten Sie selbst.`,
   insteadOf: seat => `statt ${seat}`,
   allDatesOf: seat => `Alle Termine: ${seat}`,
   dateByDate: 'Ein Abo bekommt andere Plätze Termin für Termin. Wählen Sie die Tickets eines Termins.',

@@ -16,6 +16,7 @@ export const booksText: Catalogue['booksText'] = {
     tickets: 'Tickets netto',
     ticketsOfSales: 'Verkaufte Tickets',
     ticketsOfRow: 'Betroffene Tickets',
+    dueForTickets: 'Für Tickets zu erstatten',
     net: 'Ticketumsatz ohne Steuer',
     besideTickets: 'Extras netto',
     extrasSold: 'Verkaufte Extras',
@@ -40,7 +41,7 @@ export const booksText: Catalogue['booksText'] = {
     cardTerminalTotal: 'Gerät',
     cardDifference: 'Kartendifferenz',
   },
-  values: { ...tables.values, before: 'Importiert' },
+  values: { ...tables.values, before: 'Importiert', 'Due back': 'Für Tickets zu erstatten' },
   meanings: {
     ...visitorsText.meanings,
     ...receivablesText.meanings,
@@ -76,7 +77,9 @@ export const booksText: Catalogue['booksText'] = {
     taken: 'Was für Tickets bezahlt wurde, mit Gebühren und Steuer. Ein Umtausch zählt mit seiner Differenz.',
     givenBack: 'Geld, das an Kunden zurückging.',
     dueBack:
-      'Geld, das Kunden noch zurückbekommen, etwa nach einer Absage. Mit der Auszahlung zählt es als erstattet.',
+      'Geld, das Kunden noch zurückbekommen, auch Anzahlungen, Artikel und zurückgegebenes Geschenkkartenguthaben.',
+    dueForTickets:
+      'Geld, das Kunden für Tickets noch zurückbekommen, ohne Anzahlungen, Artikel und zurückgegebenes Geschenkkartenguthaben. Mit der Auszahlung zählt es als erstattet.',
     kept: 'Einnahmen abzüglich des Erstatteten und noch zu Erstattenden, mit Gebühren und Steuer.',
     besideTickets:
       'Geld für Artikel, Geschenkkarten, Spenden und Anzahlungen, ohne Erstattetes und Verrechnetes. Es steht in keiner anderen Spalte.',

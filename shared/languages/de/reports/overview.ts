@@ -30,8 +30,8 @@ export const overviewText: Catalogue['overviewText'] = {
   figures: {
     label: 'Kennzahlen',
     against: value => `zuvor ${value}`,
-    due: amount => `${amount} noch zu erstatten`,
-    wasDue: amount => `${amount} weniger zu erstatten`,
+    due: amount => `${amount} noch für Tickets zu erstatten`,
+    wasDue: amount => `${amount} weniger für Tickets zu erstatten`,
     advance: 'Eingenommen für alle kommenden Vorstellungen',
     wholeVenue: 'ganzes Haus',
     receivables: 'Forderungen',

@@ -128,6 +128,8 @@ export const actsText = {
   areOver: (performances: number) => `${performances} of this order’s performances have ended.`,
   soldByAgency: (agency: string) =>
     `${agency} took the payment for this order. If ${agency} is refunding the customer, choose “Agency”. You pay nothing out, and the refund is deducted from what the agency owes the venue.`,
+  partlyByAgency: (agency: string, restMinor: number, currency: string) =>
+    `${agency} took only part of the payment. If ${agency} is refunding the customer, choose “Agency”. Its share is deducted from what it owes the venue, and you refund ${restMinor > 0 ? `the remaining ${formatMoney(restMinor, currency)}` : 'any remainder'} yourself.`,
   insteadOf: (seat: string) => `instead of ${seat}`,
   allDatesOf: (seat: string) => `All dates: ${seat}`,
   dateByDate: 'Season ticket seats are changed one date at a time. Select the tickets for one date.',

@@ -26,6 +26,7 @@ export const booksText = {
     taken: 'Gross sales',
     givenBack: 'Refunds',
     dueBack: 'Refunds due',
+    dueForTickets: 'Ticket refunds due',
     net: 'Ticket sales excl. tax',
     besideTickets: 'Net extras',
     extrasSold: 'Extras sold',
@@ -76,7 +77,7 @@ export const booksText = {
     'no-zone': 'Unpriced',
     'date-closed': 'Sales closed',
     'Given back': 'Refunds',
-    'Due back': 'Refunds due',
+    'Due back': 'Ticket refunds due',
   } as Record<string, string>,
   meanings: {
     ...visitorsText.meanings,
@@ -89,7 +90,9 @@ export const booksText = {
       'The amount paid for tickets, including fees and tax. For an exchange, only the difference counts.',
     givenBack: 'Ticket refunds that have been paid to customers.',
     dueBack:
-      'Refunds that have not been paid yet, for example after a cancellation. Once paid, they count as Refunds.',
+      'Refunds that have not been paid yet, including deposits, merchandise and returned gift card credit.',
+    dueForTickets:
+      'Ticket refunds that have not been paid yet. Once paid, they count as Refunds. Excludes deposits, merchandise and returned gift card credit.',
     kept: 'Gross sales less refunds, both paid and due. Includes fees and tax.',
     ticketSales: 'Net sales less fees. Includes tax.',
     net: 'Net sales less fees and the tax on tickets.',

@@ -31,8 +31,8 @@ export const overviewText = {
   figures: {
     label: 'Figures',
     against: (value: string) => `vs ${value}`,
-    due: (amount: string) => `${amount} more is due`,
-    wasDue: (amount: string) => `${amount} less is due`,
+    due: (amount: string) => `${amount} more is due for tickets`,
+    wasDue: (amount: string) => `${amount} less is due for tickets`,
     advance: 'Taken for all performances that are still to come',
     wholeVenue: 'whole venue',
     receivables: 'Receivables',

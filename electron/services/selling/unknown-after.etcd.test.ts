@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/etcd/model'
+import { writesIn } from '../../cluster/etcd/txn'
 import { systemClock } from '../../platform/clock'
 import type { TestCluster } from '../../tools/testing/cluster'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
@@ -44,7 +45,7 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
     get: (...call) => (line === 'down' ? notTaken() : connection.get(...call)),
     async txn(...call) {
       if (line === 'down') return notTaken()
-      if (line === 'whole') return connection.txn(...call)
+      if (line === 'whole' || writesIn(call[0].success).length === 0) return connection.txn(...call)
       if (line === 'answers-lost' || line === 'filling') await connection.txn(...call)
       if (line === 'full' || line === 'filling')
         throw new ClusterFailure('outcome-unknown', 'full', 'no-space')

@@ -6,6 +6,7 @@ import { asServed } from './as-served'
 const state = { staff: new Map([['nora', { name: 'Nora Keane' }]]) } as unknown as ReplicaState
 const paidIn = (operationId: string) =>
   ({
+    terminalId: 'T01',
     seller: 'aoife',
     sellerName: 'Aoife Sexton',
     payments: [{ paymentId: `${operationId}.0`, receipt: 'T01-R000001' }],

@@ -5,6 +5,7 @@ import { newId } from '#shared/base/ids'
 import { detailsOf } from '#shared/events/event-details'
 import type { Till } from '#shared/selling/contract'
 import type { Txn } from '../../../cluster/etcd/model'
+import { writesIn } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import type { TestCluster } from '../../../tools/testing/cluster'
 import { cash, newSale, seats, type TestTerminal } from '../../../tools/testing/terminal'
@@ -18,7 +19,7 @@ import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 
 const venue = venueForEachTest()
 let till: TestTerminal
-/** What happens to the next transaction. It is either lost or applied, and no response arrives in either case. */
+/** What happens to the next write. It is either lost or applied, and no response arrives in either case. */
 let nextIs: 'lost' | 'unanswered' | undefined
 let lastSent: Txn
 let hasHappened: () => void
@@ -33,7 +34,7 @@ const dyingInTheMiddle: TestCluster['connection'] = (...wanted) => {
   return {
     ...connection,
     async txn(...sent) {
-      const is = nextIs
+      const is = writesIn(sent[0].success).length > 0 ? nextIs : undefined
       lastSent = sent[0]
       if (is !== 'lost') {
         const result = await connection.txn(...sent)

@@ -1,13 +1,16 @@
 import { doorText } from '#shared/languages/en/door'
 import { setPin } from '../drivers/supervisor'
 import { expect, test } from '../fixtures'
+import { openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
 
 test('exchanging a used ticket shows a warning, needs a PIN and is listed at the door', async ({
-  counter,
-  till,
+  startTill,
 }) => {
+  // On the shared till, the door would go on admitting other specs' sales.
+  const till = await startTill({ demo: true, nodes: 1 })
+  const counter = await openCounter(till)
   const { page } = counter
   const press = (key: string) => page.keyboard.press(key)
   const go = (hash: string) => page.evaluate(to => location.assign(to), hash)

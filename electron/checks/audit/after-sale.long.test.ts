@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { keptLines } from '#shared/orders/order-rules'
+import { writesIn } from '../../cluster/etcd/txn'
 import { put } from '../../cluster/etcd/txn'
 import { claimKey, keyspace } from '../../data/keyspace'
 import { holdSeats, sellSeats } from '../../tools/testing/buying'
@@ -19,7 +20,7 @@ const { stateOf, openGift, giftBalance } = storedIn(venue)
 let proxy: FaultProxy
 /** This terminal connects through the proxy. */
 let north: TestTerminal
-/** Runs just before `north` sends its next transaction. */
+/** Runs just before `north` sends its next write. */
 let beforeNext: (() => void) | undefined
 let south: TestTerminal
 
@@ -30,14 +31,16 @@ beforeEach(async () => {
   south = await venue.start('T02')
 })
 
-/** A connection that calls `beforeNext` before it sends a transaction. */
+/** A connection that calls `beforeNext` before it sends a write. */
 const watched: TestCluster['connection'] = (...wanted) => {
   const connection = venue.cluster.connection(...wanted)
   return {
     ...connection,
     txn(txn, options) {
-      beforeNext?.()
-      beforeNext = undefined
+      if (writesIn(txn.success).length > 0) {
+        beforeNext?.()
+        beforeNext = undefined
+      }
       return connection.txn(txn, options)
     },
   }

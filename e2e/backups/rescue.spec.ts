@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises'
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
@@ -68,7 +69,7 @@ test(
     await expect(page.getByText('Nothing can be recovered from this computer')).toBeVisible({
       timeout: 60_000,
     })
-    await expect(page.getByText('keep the old one switched off. Nothing will be recovered')).toBeVisible()
+    await expect(page.getByText('each of them will need a new invitation code')).toBeVisible()
     await expect(page.getByText('Cooperage hatch')).toHaveCount(0)
     await page.getByLabel('Type “restore” to confirm').fill('restore')
     await page.getByRole('button', { name: 'Restore', exact: true }).click()
@@ -77,6 +78,12 @@ test(
     await page.getByRole('button', { name: 'Show remaining tasks' }).click()
     await new SignInPage(page).signInAs('admin')
     await expect(page.getByText(/^Restored today/)).toBeVisible()
+    await test.step('the old computer is listed by name, with a code instead of the advice to start it', async () => {
+      await expect(page.getByText('Computers that need a new invitation code')).toBeVisible()
+      await expect(page.getByText(`on the computer “${hostname()}”`)).toBeVisible()
+      await expect(page.getByText('Start each one')).toBeHidden()
+      await expect(page.getByText('Invite a till')).toBeVisible()
+    })
     const open = (name: string) => page.getByRole('link', { name, exact: true }).click()
     const giveUp = page.getByRole('button', { name: 'Stop waiting' })
     await giveUp.click()

@@ -15,6 +15,8 @@ const sellingTill = z.looseObject({
   version: z.string().optional(),
   /** This is the till that is handling the call. */
   isOwn: z.boolean(),
+  /** Once stopped, the till cannot reconnect without a new code. Only a computer that can invite tills knows this. */
+  needsCode: z.boolean().optional(),
   /** Set if the till joined by invitation. `revoke` withdraws its access. */
   invited: z
     .looseObject({

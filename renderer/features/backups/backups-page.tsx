@@ -36,7 +36,7 @@ export function BackupsPage() {
           <div className="col-span-2 grid gap-3 empty:hidden">
             {/* A pending till may still supply the sales of a till that was written off. */}
             {tills.length > 0 ? (
-              <AwaitedTills tills={tills} />
+              <AwaitedTills tills={tills} runBy={now.runBy} />
             ) : (
               toReenter && <TillsToReenter tills={toReenter} />
             )}

@@ -1,9 +1,30 @@
 import { coded } from '#shared/languages/coded'
+import { codeOf, invitationOpenMs } from '#shared/tills/invitation-code'
+import type { InvitationsState } from '#shared/tills/invitations-contract'
 import { recordedAt } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { notUp, withStatus } from '../../gallery/troubles'
 import { guideStates } from './guide/gallery'
 import { toDecideStates } from './to-decide/gallery'
+
+const awaited = [
+  { terminalId: 'T01', name: 'T01', computer: 'office-pc', running: false, isOwn: false },
+  { terminalId: 'T03', name: 'Foyer', computer: 'foyer-pc', running: false, isOwn: false },
+]
+const awaiting = (needsCode: boolean, more?: Partial<InvitationsState>): Omit<GalleryState, 'shows'> => ({
+  path: '/cluster/backups',
+  change({ answers }) {
+    const tills = awaited.map(till => ({ ...till, needsCode }))
+    Object.assign(answers['backups.state'], { runBy: 'computers' })
+    Object.assign(answers['backups.missing'], { tills })
+    Object.assign(answers['invitations.state'], { tills, addresses: ['192.168.1.20'], ...more })
+  },
+})
+const invitation = {
+  code: codeOf({ address: '192.168.1.20', port: 23_791, secret: '5f0c91ab', fingerprint: 'c3'.repeat(10) }),
+  address: '192.168.1.20',
+  until: new Date(Date.parse(recordedAt) + invitationOpenMs).toISOString(),
+}
 
 export const states: Record<string, GalleryState> = {
   ...toDecideStates,
@@ -26,6 +47,12 @@ export const states: Record<string, GalleryState> = {
   },
   ...guideStates,
   'backups/full': { path: '/cluster/backups', shows: ({ backupsText }) => backupsText.list.restore },
+  'awaited/after-failover': {
+    ...awaiting(false),
+    shows: ({ backupsText }) => backupsText.awaited.next.computers,
+  },
+  'awaited/old-computers': { ...awaiting(true), shows: ({ backupsText }) => backupsText.awaited.old.warning },
+  'awaited/code': { ...awaiting(true, { invitation }), shows: ({ tillsText }) => tillsText.invite.how },
   'backups/failing': {
     path: '/cluster/backups',
     change: ({ answers }) =>

@@ -16,8 +16,8 @@ import { PathField } from '../../ui/path-field'
 import { appText } from '../../ui/text'
 import { tillsText as text, updatesText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
+import { InviteCard } from '../computers/invite-card'
 import { VotesQuestion } from '../computers/votes-question'
-import { InviteCard } from './invite-card'
 import { TillRow } from './till-row'
 
 const raise = async () => void (await terminal.settings.raiseFormatVersion({}))

@@ -61,6 +61,7 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
   const { home, dataDir, store, namespace, terminalId, replica, clock, log } = options
   const nodes = () => home.nodes?.endpoints ?? home.nodeAgent?.state().endpoints.toSorted() ?? []
   const canInvite = () => (home.nodes ?? home.nodeAgent) !== undefined
+  const inRoster = () => home.nodeAgent?.state().house.computers.map(({ till }) => till) ?? []
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => queue.execute(work)
   const vouch = vouching(clock)
@@ -81,6 +82,7 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
   const look = (): InvitationsState => ({
     tills: sellingTills(replica.state, {
       invited: invited.record()?.tills ?? [],
+      inRoster: canInvite() ? inRoster() : undefined,
       terminalId,
       isOwn: isOwnAddress,
     }),
@@ -177,7 +179,7 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
 
   /** A till that has become one of the venue's computers must not get in with its old certificate. */
   async function forgetMoved(): Promise<void> {
-    const moved = home.nodeAgent?.state().house.computers.map(({ till }) => till) ?? []
+    const moved = inRoster()
     for (const till of told.state().tills) {
       if (!till.invited || !till.terminalId || !moved.includes(till.terminalId)) continue
       await invited.remove(till.invited.id)

@@ -41,3 +41,23 @@ it('distinguishes tills on computers with the same name', () => {
     [undefined, 'new'],
   ])
 })
+
+it('asks for a new code only for tills that this computer would not let in again', () => {
+  const all = [
+    { terminalId: 'T01', folder: 'office:/replaced-under-the-same-name' },
+    { terminalId: 'T03', folder: 'foyer:/old' },
+    { terminalId: 'T14', folder: 'office:/own' },
+    { terminalId: 'T15', folder: 'bar:/standby' },
+    { terminalId: 'T16', folder: 'door:/invited', folderId: 'door' },
+    { terminalId: 'T100', folder: 'office:/second-till' },
+  ]
+  const terminals = new Map(all.map(each => [each.terminalId, { ...terminal, ...each }]))
+  const needingCode = (inRoster: string[] | undefined) =>
+    sellingTills(
+      { terminals, presences: new Map() },
+      { terminalId: 'T14', invited: [till('door')], inRoster, isOwn: () => true },
+    ).flatMap(({ terminalId, needsCode }) => (needsCode ? terminalId : []))
+  expect(needingCode(['T14', 'T15'])).toEqual(['T01', 'T03'])
+  expect(needingCode(['T01', 'T03', 'T14', 'T15']), 'after a failover').toEqual([])
+  expect(needingCode(undefined), 'with an external cluster').toEqual([])
+})

@@ -48,7 +48,7 @@ export const restoreText: Catalogue['restoreText'] = {
     stands:
       'Solange kann keine Kasse verkaufen: eine Minute lang, bei Tausenden von Änderungen mehrere. Offene Warenkörbe werden geleert: Schließen Sie diese Verkäufe vorher ab.',
     oneComputer:
-      'Hat bisher ein anderer Computer das Haus betrieben, lassen Sie ihn aus. Sonst verkaufen beide dieselben Plätze.',
+      'Hat bisher ein anderer Computer das Haus betrieben, lassen Sie ihn aus, bis Sie ihn neu einladen können. Sonst verkaufen beide dieselben Plätze.',
     wayBack: 'Nichts wird gelöscht. Scheitert das Einspielen, kommt der jetzige Stand von selbst zurück.',
     word: 'einspielen',
     confirm: word => `Zur Bestätigung „${word}“ eingeben`,
@@ -93,7 +93,7 @@ export const restoreText: Catalogue['restoreText'] = {
     on: tills => `Eingeschaltet: ${listOf(tills)}.`,
     off: tills => `Ausgeschaltet: ${listOf(tills)}. Schalten Sie vorher möglichst alle ein.`,
     elsewhere: tills => `Weitere Kassen in der Sicherung: ${listOf(tills)}.`,
-    replaced: 'Ersetzt dieser Computer eine davon, bleibt sie ausgeschaltet und bringt nichts mit.',
+    replaced: 'Ersetzt dieser Computer den Hauptcomputer, braucht jede davon einen neuen Einladungscode.',
     brings: {
       changes: 'Jede Kasse, die sich wieder verbindet, bringt mit, was ihr Journal hat.',
       sales: 'Jede Kasse, die sich wieder verbindet, bringt nur ihre eigenen Verkäufe mit.',
@@ -138,7 +138,7 @@ export const restoreText: Catalogue['restoreText'] = {
     locked:
       'Sie können verkaufen. Nur was die offenen Änderungen betreffen, ist gesperrt, bis ein Admin entschieden hat.',
     awaited: tills =>
-      `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Ersetzt dieser Computer den Hauptcomputer, lassen Sie den alten aus, sonst verkaufen beide dieselben Plätze. Schalten Sie jede andere Kasse ein, und laden Sie sie erneut ein, wenn dieser Computer neu ist. Ist eine ersetzt oder für immer fort, vermerken Sie das in der Liste.`,
+      `Noch nicht gemeldet: ${listOf(tills)}. Dort verkaufte Plätze können frei aussehen. Sehen Sie in die Liste, bevor Sie einen alten Computer einschalten. Nach dem Einspielen auf einem anderen Computer braucht jeder alte einen neuen Einladungscode und darf erst verkaufen, wenn er wieder beigetreten ist.`,
     paper:
       'Bleibt eine Kasse fort, halten Sie den neuesten Z-Bericht und alle späteren Belege bereit. Das Formular „Letzte Nummern auf Papier“ fragt vor der nächsten Schicht danach, an einem neuen Computer vor dem ersten Verkauf.',
     signIn: 'Melden Sie sich als Nächstes als Admin des eingespielten Hauses an.',

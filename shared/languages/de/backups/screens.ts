@@ -158,10 +158,28 @@ export const backupsText: Catalogue['backupsText'] = {
   },
   awaited: {
     title: 'Kassen, deren Verkäufe fehlen könnten',
-    about:
-      'Der Cluster hat Verkäufe verloren, und diese Kassen haben ihre noch nicht abgeglichen: Plätze können frei erscheinen. Ein ersetzter Hauptcomputer muss ausgeschaltet bleiben, sonst verkauft er dieselben Plätze: Drücken Sie „Sie kommt nicht wieder“. Starten Sie die anderen Kassen; jede listet hier auf, was fehlt.',
-    aboutShared:
-      'Das Haus hat ohne diese Kassen weitergemacht: Dort verkaufte Plätze können frei erscheinen. Verbinden Sie jede mit dem Netzwerk, und schalten Sie sie ein, während der Hauptcomputer läuft: Sie tritt wieder bei und bringt ihre Verkäufe mit.',
+    about: 'Bis diese Kassen ihre Verkäufe gemeldet haben, können dort verkaufte Plätze frei erscheinen.',
+    next: {
+      'this-till': 'Starten Sie jede Kasse, dann kommen ihre Verkäufe zurück.',
+      others: 'Starten Sie jede Kasse, dann kommen ihre Verkäufe zurück.',
+      computers:
+        'Verbinden Sie jede mit dem Netzwerk, und schalten Sie sie ein, während der Hauptcomputer läuft: Sie tritt wieder bei und bringt ihre Verkäufe mit.',
+      'inviting-till':
+        'Öffnen Sie diese Seite an dem Computer, der die Daten hält, bevor Sie eine davon einschalten. Dort steht, welche einen neuen Einladungscode brauchen.',
+    },
+    on: computer => `auf dem Computer „${computer}“`,
+    old: {
+      title: 'Computer, die einen neuen Einladungscode brauchen',
+      warning:
+        'Verkaufen Sie an diesen Computern erst, wenn sie wieder beigetreten sind. Sonst können Plätze doppelt verkauft werden.',
+      steps: [
+        'Klicken Sie auf „Code erstellen“. Jeder Computer braucht einen eigenen.',
+        'Verbinden Sie den alten Computer mit diesem Netzwerk, und schalten Sie ihn dann ein.',
+        'Geben Sie den Code dort unter Cluster → Zugang ein, und starten Sie die Kasse neu. Kann sie nicht verkaufen, klicken Sie dazu auf „… ist defekt oder weg…“. Sie behält ihre Nummer und bringt ihre Verkäufe mit.',
+      ],
+      unheard:
+        'In einem anderen Netzwerk oder mit Version 0.11.0 oder älter bemerkt ein alter Computer diesen nicht und verkauft womöglich ohne Warnung weiter. Lassen Sie ihn aus, bis Sie den Code eingeben können, und sagen Sie dem Personal Bescheid.',
+    },
     giveUp: 'Sie kommt nicht wieder',
   },
 }

@@ -50,7 +50,7 @@ export const restoreText = {
     stands:
       'Selling will stop on all tills for about a minute, or several minutes if there are thousands of changes to recover. Open baskets will be emptied, so finish those sales first.',
     oneComputer:
-      'If the venue previously ran on another computer, keep that computer switched off. Otherwise both could sell the same seats.',
+      'If the venue previously ran on another computer, keep that computer switched off until you can invite it again. Otherwise both could sell the same seats.',
     wayBack: 'Nothing will be deleted. If the restore fails, your current data is put back automatically.',
     word: 'restore',
     confirm: (word: string) => `Type “${word}” to confirm`,
@@ -96,8 +96,7 @@ export const restoreText = {
     on: (tills: string[]) => `Switched on: ${listOf(tills)}.`,
     off: (tills: string[]) => `Switched off: ${listOf(tills)}. Switch on as many as you can first.`,
     elsewhere: (tills: string[]) => `Other tills in the backup: ${listOf(tills)}.`,
-    replaced:
-      'If this computer replaces one of them, keep the old one switched off. Nothing will be recovered from it.',
+    replaced: 'If this computer replaces the primary, each of them will need a new invitation code.',
     brings: {
       changes: 'As each till reconnects, the changes in its journal will be recovered.',
       sales: 'As each till reconnects, only its own sales will be recovered.',
@@ -146,7 +145,7 @@ export const restoreText = {
     locked:
       'You can sell again. Anything affected by the unresolved changes is locked until an admin resolves them.',
     awaited: (tills: string[]) =>
-      `Still waiting for ${listOf(tills)}. Seats sold there may show as available. If this computer replaces the primary, keep the old one switched off, or both could sell the same seats. Switch on all other tills, and invite them again if this computer is new. If a till has been replaced or is permanently lost, click “Stop waiting” next to it in the list.`,
+      `Still waiting for ${listOf(tills)}. Seats sold there may show as available. Before you switch on an old computer, click “Show remaining tasks”. After a restore on another computer, each old one needs a new invitation code, and must not sell until it has rejoined.`,
     paper:
       'If a till does not reconnect, have the latest Z report and all later printouts to hand. You will need them for the “Last printed numbers” form, which appears before the next shift (or before the first sale on a new computer).',
     signIn: 'Next, sign in as an admin of the restored venue.',

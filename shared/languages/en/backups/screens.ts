@@ -166,10 +166,27 @@ export const backupsText = {
 
   awaited: {
     title: 'Tills with possible missing sales',
-    about:
-      'Some sales records are missing from the cluster. Until these tills report their sales, seats they sold may show as available. If you have replaced the primary, keep the old one switched off so that it cannot sell the same seats, and click “Stop waiting” next to it. Start the other tills, and their missing sales will be listed here.',
-    aboutShared:
-      'Selling resumed without these tills, so seats they sold may show as available. Connect each one to the network and switch it on while the primary is running. It will rejoin the cluster and its sales will be recovered.',
+    about: 'Until these tills report their sales, seats they sold may show as available.',
+    next: {
+      'this-till': 'Start each one, and its sales will be recovered.',
+      others: 'Start each one, and its sales will be recovered.',
+      computers:
+        'Connect each one to the network and switch it on while the primary is running. It will rejoin the cluster and its sales will be recovered.',
+      'inviting-till':
+        'Before you switch any of them on, open this page on the computer that stores the venue’s data. It shows which ones need a new invitation code.',
+    },
+    on: (computer: string) => `on the computer “${computer}”`,
+    old: {
+      title: 'Computers that need a new invitation code',
+      warning: 'Do not sell on these computers until they have rejoined, or seats could be sold twice.',
+      steps: [
+        'Click “Create a code”. Each computer needs its own.',
+        'Connect the old computer to this network, then switch it on.',
+        'Enter the code there under Cluster → Cluster connection and restart it. If it cannot sell, click “… is broken or missing…” to enter the code. It keeps its number, and its sales are recovered.',
+      ],
+      unheard:
+        'On another network, or with version 0.11.0 or older, an old computer cannot detect this one and may sell without any warning. Keep it switched off until you can enter the code, and tell your staff not to use it.',
+    },
     giveUp: 'Stop waiting',
   },
 }

@@ -3,6 +3,8 @@ import { type HostKind, outsideHost, outsideTier } from './e2e/hosts'
 
 // Tests serve phones, customers and API clients on loopback only.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
+// Only the computers of a simulated site broadcast, inside their network namespaces.
+process.env.TICKETCD_DISCOVERY = 'off'
 
 const gallery = '**/looks/*.spec.ts'
 

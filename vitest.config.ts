@@ -3,6 +3,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 // Tests never accept connections from phones, customers or programs outside this computer.
 process.env.TICKETCD_SERVE_AT = '127.0.0.1'
+// Only the computers of a simulated site broadcast, inside their network namespaces.
+process.env.TICKETCD_DISCOVERY = 'off'
 
 const chaos = 'electron/tools/chaos/**/*.{etcd,long}.test.ts'
 /** The single-node tests that `npm test` runs. All others belong to `npm run test:long`. */

@@ -79,6 +79,7 @@ export async function startBrowserTill(
     // Without a display, the host prints the page's URL instead of opening a window.
     env: {
       ...process.env,
+      TICKETCD_DISCOVERY: 'off',
       ...options.env,
       ...(shiftMs && { NODE_OPTIONS: nodeOptionsFor(shiftMs) }),
       ...(isAttended && { DISPLAY: '', WAYLAND_DISPLAY: '' }),

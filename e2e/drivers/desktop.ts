@@ -37,7 +37,7 @@ export async function startDesktopTill(dataDir: string, options: TillDriverOptio
     ],
     // Without this option, Playwright disables the sandbox for every user.
     chromiumSandbox: true,
-    env: { ...process.env, LANGUAGE: 'en_GB', ...options.env },
+    env: { ...process.env, LANGUAGE: 'en_GB', TICKETCD_DISCOVERY: 'off', ...options.env },
   })
   const main = app.process()
   const ended = once(main, 'exit')

@@ -25,7 +25,12 @@ if (existsSync(`/opt/${programName}`))
 const nobody = 65_534
 const home = await mkdtemp(join(tmpdir(), 'Für die Kasse '))
 await chown(home, nobody, nobody)
-const asUser = { uid: nobody, gid: nobody, cwd: home, env: { HOME: home, PATH: '/usr/bin:/bin' } }
+const asUser = {
+  uid: nobody,
+  gid: nobody,
+  cwd: home,
+  env: { HOME: home, PATH: '/usr/bin:/bin', TICKETCD_DISCOVERY: 'off' },
+}
 const dpkg = (...args: string[]) => execFileSync('dpkg', args, { encoding: 'utf8' })
 const orders = () =>
   execFileSync(programName, ['audit', '--json'], { ...asUser, encoding: 'utf8' }).match(/"orders":(\d+)/)?.[1]

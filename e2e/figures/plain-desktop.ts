@@ -28,7 +28,7 @@ export async function startPlainDesktop(dataDir: string): Promise<PlainDesktop> 
   const begun = performance.now()
   const child = spawn(runtime.command, args, {
     stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...process.env, LANGUAGE: 'en_GB' },
+    env: { ...process.env, LANGUAGE: 'en_GB', TICKETCD_DISCOVERY: 'off' },
   })
   const ended = once(child, 'exit')
   const stop = async () => {

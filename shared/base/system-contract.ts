@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { cardDeviceKind } from '../cards/card-device'
 import { finding } from '../cluster/contract'
 import { goodsOnSale } from '../codes/goods-contract'
+import { secondCluster } from '../computers/second-cluster'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { charges } from '../selling/charges'
@@ -110,6 +111,8 @@ export const terminalStatus = z.looseObject({
   closing: z.array(z.string()).optional(),
   /** The operating system of the till's computer, which may differ from the browser's. */
   system: operatingSystem.optional(),
+  /** Present while another cluster of this venue responds on the network. */
+  secondCluster: secondCluster.optional(),
   /** A newer version that this till has found. */
   newerVersion: z.string().optional(),
 })

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { savedPacksContract } from '../packs/contract'
+import { keptCluster } from './second-cluster'
 import { topology } from './topology'
 
 const id = z.string().max(100)
@@ -25,6 +26,7 @@ export const computersContract = {
     .errors(refusing('CLUSTER_BUSY')),
 }
 
+const credentials = z.strictObject({ username: z.string().max(200), password: z.string().max(1_000) })
 const decides = writes('anyone').errors(refusing('COMPUTERS_REFUSED'))
 
 /** Procedures available while sign-in is impossible, even before the till has finished starting. */
@@ -38,11 +40,16 @@ export const standstillContract = {
    * Checks a manager's or admin's password against this till's cached data. For the next 15 minutes, while sales are
    * stopped, the page is allowed to fail over, restore (`rescue.*`) and enter a new code (`access.*`).
    */
-  unlock: decides
-    .input(z.strictObject({ username: z.string().max(200), password: z.string().max(1_000) }))
-    .output(done)
-    .errors(refusing('SIGN_IN_PAUSED')),
+  unlock: decides.input(credentials).output(done).errors(refusing('SIGN_IN_PAUSED')),
   /** Makes this computer the primary. Resolves once its node is the leader. */
   takeOver: decides.output(done),
+  /**
+   * Chooses between this cluster and the second cluster; the status shows the progress. It needs an admin's password even
+   * if one is signed in, because the other cluster verifies the choice with a key that is derived from it.
+   */
+  chooseCluster: decides
+    .input(credentials.extend({ keep: keptCluster }))
+    .output(done)
+    .errors(refusing('SIGN_IN_FAILED', 'SIGN_IN_PAUSED')),
   ...savedPacksContract,
 }

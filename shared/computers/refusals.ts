@@ -27,6 +27,8 @@ const reason = z.enum([
   'busy',
   /** The username or password is wrong, or the user is not a manager or admin. */
   'password',
+  /** No second cluster responds any more, or this till has already begun to join it. */
+  'no-second-cluster',
   /** `detail` holds the system's error message. */
   'failed',
 ])

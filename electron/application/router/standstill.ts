@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
-import { requireNodeAgent } from '../../cluster/node-agent'
+import { refused, requireNodeAgent } from '../../cluster/node-agent'
 import { type Base, type Implemented, signedInAs } from './base'
 import type { RouterPage } from './page'
 import type { RouterOptions } from './services'
@@ -55,6 +55,9 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
       await options.standstill.checkManager(input)
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }
       return {}
+    }),
+    chooseCluster: base.standstill.chooseCluster.handler(() => {
+      throw refused('no-second-cluster')
     }),
     takeOver: base.standstill.takeOver.handler(async ({ context }) => {
       const by = managerAt(context)

@@ -1,8 +1,7 @@
 import { createSocket } from 'node:dgram'
-import { networkInterfaces } from 'node:os'
+import { broadcastAddresses, discoveryPort } from '../../../platform/broadcast'
 import type { Log } from '../../../platform/logging/log'
 
-const beaconPort = 23_790
 const beacon = /^ticketcd ([\da-f]{64}) ([\w-]{36})$/
 
 /** Announces this computer on the local network. A beacon from another computer is treated only as an address to try. */
@@ -19,7 +18,7 @@ export function openBeacon(
     const [, id, runId] = beacon.exec(bytes.toString()) ?? []
     if (id && runId !== identity.runId) onHeard(id, address)
   })
-  socket.bind(beaconPort, () => {
+  socket.bind(discoveryPort, () => {
     socket.setBroadcast(true)
     isOpen = true
   })
@@ -27,18 +26,6 @@ export function openBeacon(
     if (!isOpen) return
     // Ignore send errors while the network is down. The next beacon follows in a second.
     for (const address of broadcastAddresses())
-      socket.send(`ticketcd ${identity.id} ${identity.runId}`, beaconPort, address, () => {})
+      socket.send(`ticketcd ${identity.id} ${identity.runId}`, discoveryPort, address, () => {})
   }
 }
-
-const broadcastAddresses = (): string[] =>
-  Object.values(networkInterfaces())
-    .flatMap(addresses => addresses ?? [])
-    .filter(({ internal, family }) => !internal && family === 'IPv4')
-    .map(({ address, netmask }) => {
-      const mask = netmask.split('.').map(Number)
-      return address
-        .split('.')
-        .map((part, at) => Number(part) | (255 - (mask[at] ?? 0)))
-        .join('.')
-    })

@@ -41,7 +41,8 @@ export class Computer {
 
   #run(...words: string[]) {
     const named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', this.name]
-    return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words])
+    const env = { ...process.env, TICKETCD_DISCOVERY: 'on' }
+    return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words], { env })
   }
 
   /** @returns the command's `--json` line. @throws the command's output if it exits with a non-zero status */

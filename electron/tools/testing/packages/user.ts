@@ -36,6 +36,7 @@ export async function ordinaryUser(home: string, command: string, display: Recor
     PATH: '/usr/bin:/bin',
     LANGUAGE: 'en_GB',
     TICKETCD_BROWSER: '/bin/true',
+    TICKETCD_DISCOVERY: 'off',
     // The fuses disable `--inspect`, which Playwright normally uses to drive Electron.
     TICKETCD_ELECTRON_FLAGS: ['--remote-debugging-port=0', ...graphics].join(' '),
   }

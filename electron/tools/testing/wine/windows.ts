@@ -118,6 +118,7 @@ export class Windows {
       WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe,powershell.exe=;netsh.exe=n,b',
       NODE_OPTIONS: '--require C:/strict-locks.mjs',
       TICKETCD_SERVE_AT: '127.0.0.1',
+      TICKETCD_DISCOVERY: 'off',
       ...this.env,
     }
   }

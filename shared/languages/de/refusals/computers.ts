@@ -45,6 +45,10 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
     what: 'Benutzername und Passwort gehören zu niemandem aus Leitung oder Administration.',
     next: 'Prüfen Sie beides, und versuchen Sie es erneut.',
   },
+  'no-second-cluster': {
+    what: 'Es steht kein zweiter Cluster zur Wahl.',
+    next: 'Falls einer ausgeschaltet wurde, darf er erst wieder verkaufen, wenn er neu beigetreten ist.',
+  },
   failed: { what: 'Das hat nicht geklappt.', next: detail },
 })
 

@@ -39,6 +39,10 @@ const reasons = (detail: string): Record<ComputersReason, Sentence> => ({
     what: 'This username and password do not match a manager or admin account.',
     next: 'Check them and try again.',
   },
+  'no-second-cluster': {
+    what: 'There is no second cluster to choose from.',
+    next: 'If one has been switched off, keep it from selling until it has rejoined.',
+  },
   failed: { what: 'The operation failed.', next: detail },
 })
 

@@ -15,7 +15,7 @@ it('reports a node’s findings to every screen', () => {
     findings,
   }
   const health = { quorum: 'there', nodes: [node], onChange: () => () => {} } as unknown as HealthWatch
-  const state = { revision: 1, unreadable: new Map() }
+  const state = { revision: 1, unreadable: new Map(), settings: new Map() }
   const replica = { state, onChange: () => () => {} } as unknown as Replica
   const status = createStatusBoard(systemClock)
   status.attach({ health, replica, terminalId: 'T01' })
@@ -53,7 +53,7 @@ describe('on a full store', () => {
       return () => {}
     }
     const replica = {
-      state: { revision: 1, unreadable: new Map(), presences },
+      state: { revision: 1, unreadable: new Map(), presences, settings: new Map() },
       onChange,
     } as unknown as Replica
     const status = createStatusBoard(clock)

@@ -11,6 +11,7 @@ import { platform } from '../platform/os'
 import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
 import { type Confirmations, createConfirmations } from './confirmations'
 import type { Beat } from './presence'
+import { doubtToShow } from './trusted-date'
 
 /** The replica counts as stale if this terminal's own heartbeat has not appeared in it for this long. */
 const staleAfterMs = 10_000
@@ -185,7 +186,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
             })
           }
           if (touched.welcome) set({ welcomeRevision: revision })
-          if (touched.unreadable) look()
+          if (touched.unreadable || touched.welcome) look()
         }),
       )
       look = () => {
@@ -212,6 +213,10 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           revision: isFresh ? status.revision : replica.state.revision,
           syncedAt: isFresh ? undefined : (status.syncedAt ?? syncedAt),
           unreadable: replica.state.unreadable.size,
+          dateDoubt: doubtToShow(
+            { replica, clock },
+            status.clockDeviations.map(({ aheadMs }) => aheadMs),
+          ),
           nodes,
         })
       }

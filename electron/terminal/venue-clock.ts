@@ -36,7 +36,7 @@ export function agoMs(
  * The earliest time shown by this terminal's clock or by any live terminal's last heartbeat. A deadline before this time
  * has passed on every clock, so a wrong clock can make an expiry late, but never early.
  */
-export function slowestClockMs(presences: ReplicaState['presences'], nowMs: number): number {
+export function slowestClockMs(presences: ReadonlyMap<string, { clock: string }>, nowMs: number): number {
   let slowest = nowMs
   for (const { clock } of presences.values()) slowest = Math.min(slowest, Date.parse(clock))
   return slowest

@@ -24,6 +24,8 @@ const StopBanner = loadedLater(
   Nothing,
 )
 
+const DateBanner = loadedLater('DateBanner', () => import('../features/cluster/health/date-banner'), Nothing)
+
 const PackHint = trainingId
   ? Nothing
   : loadedLater('PackHint', () => import('../features/packs/saved-packs'), Nothing)
@@ -59,6 +61,7 @@ export function Banners() {
       return <Stale status={state.status} />
     case 'selling':
     case 'electing':
+      if (state.status.dateDoubt) return <DateBanner doubt={state.status.dateDoubt} status={state.status} />
       return <Clocks deviations={state.status.clockDeviations} />
     default:
       return null

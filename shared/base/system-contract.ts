@@ -8,6 +8,7 @@ import { refusing } from '../contract/refusals'
 import { charges } from '../selling/charges'
 import { connectionProblem } from '../tills/connection-test'
 import { role } from '../users/roles'
+import { dateDoubt } from './date-doubt'
 import { message } from './message'
 import { operatingSystem } from './paths'
 import { venueLanguages } from './venue-languages'
@@ -98,6 +99,7 @@ export const terminalStatus = z.looseObject({
   clockDeviations: z
     .array(z.looseObject({ terminalId: z.string(), aheadMs: z.number(), isSure: z.boolean() }))
     .default([]),
+  dateDoubt: dateDoubt.optional(),
   /**
    * The terminal whose application runs the nodes and stops them on exit. `isClosed` is true if that application has been
    * closed. Absent if the nodes run independently.

@@ -18,6 +18,8 @@ export const venueActions = {
   imported: nothing,
   'import-taken-back': nothing,
   'house-raised': fromTo(number),
+  /** `from` is the last time that was trusted before. */
+  'date-confirmed': z.object({ from: text.nullable(), to: text }),
   'accounts-set': z.object({
     names: z.record(text, text),
     titles: z.record(text, text).optional(),

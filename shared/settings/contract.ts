@@ -102,6 +102,11 @@ export const settingsContract = {
     .input(z.strictObject({}))
     .output(z.looseObject({}))
     .errors(refusing('OLDER_TILLS', 'EDITED_MEANWHILE')),
+  /** Confirms a date that is in doubt. `shownAt` is the time that the admin saw. */
+  confirmDate: writes('admin')
+    .input(z.strictObject({ operationId: id, shownAt: z.iso.datetime() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
   setSelling: writes('manager')
     .input(z.strictObject({ seen: sellingSettings, wanted: sellingSettings }))
     .output(z.looseObject(sellingSettings.shape))

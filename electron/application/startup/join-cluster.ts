@@ -20,6 +20,7 @@ import { patient, unlessAborted } from '../../terminal/patience'
 import { keepPresence } from '../../terminal/presence'
 import type { Running } from '../../terminal/running'
 import type { StatusBoard } from '../../terminal/status'
+import { watchDate } from '../../terminal/watch-date'
 import { backUpBeforeUpdate } from './back-up-before-update'
 import { type FoundCluster, loadClient } from './find-cluster'
 import type { AppOptions } from './options'
@@ -115,6 +116,10 @@ export async function joinCluster(
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
   const guarded = withinFormatVersion(recovery.connection, replica)
+  const dateWatch = running.add(watchDate({ ...own, connection: guarded }))
+  dateWatch.begin()
+  // Jobs that run only at start-up would otherwise always be a day behind.
+  await unlessAborted(dateWatch.look(), signal)
   const auditLog = createAuditLog({ connection: guarded, terminalId, clock, version: options.version })
   return {
     terminalId,

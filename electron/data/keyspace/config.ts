@@ -178,6 +178,16 @@ export const config = {
     comesBack: 'newest',
     since: '0.10.0',
   }),
+  /** The last time that was not in doubt, and the clocks that have jumped since. `at` is the time just after the jump. */
+  date: setting(
+    'date',
+    z.looseObject({
+      trustedAt: instant,
+      confirmedAt: instant.optional(),
+      jumps: z.array(z.looseObject({ terminalId: id, at: instant, byMs: z.number() })),
+    }),
+    { secrets: [], training: 'none', comesBack: 'never', since: '0.12.0' },
+  ),
   /** Describes the data that a till can skip at startup. It is only an optimisation: without it, a till reads everything. */
   shelf: setting(
     'shelf',

@@ -57,6 +57,10 @@ export const installedCommands: CliCommands = {
     summary: 'resets an admin’s forgotten password',
     load: async () => (await import('./new-password')).newPasswordCommand,
   },
+  'confirm-date': {
+    summary: 'confirms a date that is in doubt',
+    load: async () => (await import('./confirm-date')).confirmDateCommand,
+  },
   'api-key': {
     summary: 'creates an API key',
     load: async () => (await import('./api-key')).apiKeyCommand,

@@ -1,6 +1,7 @@
 import { windowSeller } from '#shared/audience/seller'
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
+import { isFarAhead } from '../../terminal/trusted-date'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'
@@ -53,6 +54,7 @@ export async function keepReservations(
     if (order.status === 'paying') return
     if (order.status !== 'reserved' || order.reservedUntil !== reservedUntil) return forget(key)
     if (!isDue && leftMs(order) > 0) return
+    if (isFarAhead(parts)) return
     await terminal.selling.overdue.release(sellerOf(parts), { ...order, reservedUntil })
     forget(key)
   }

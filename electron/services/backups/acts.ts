@@ -18,6 +18,7 @@ import { instantOf } from '../../platform/clock'
 import type { AuditLogEntry } from '../../terminal/audit-log'
 import type { Home } from '../../terminal/home'
 import { type RecordsLater, recordLater } from '../../terminal/record-later'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
 import { isBy, listBackups, nameOf, removeBackup, type Taker, writeNote } from './folder'
 import { lastVerified } from './last-verified'
@@ -145,7 +146,8 @@ export function createActs(options: ActsOptions) {
         return join(folder, name)
       } finally {
         // Rotate even if verification failed, or unverified backups would fill the disk.
-        await whileAnswering(folder, patienceMs, () => rotate(folder, backup, dayOf))
+        if (trustedNowMs(options) !== undefined)
+          await whileAnswering(folder, patienceMs, () => rotate(folder, backup, dayOf))
       }
     },
 
@@ -231,12 +233,13 @@ export function createActs(options: ActsOptions) {
 }
 
 /** Deletes outdated backups, but only this till's own. */
-async function rotate(folder: string, taker: Taker, dayOf: (at: number) => number): Promise<void> {
-  const own = (await listBackups(folder)).filter(one => isBy(taker, one))
+/** @param newest the backup that has just been taken. One with a later date was taken while the clock was wrong. */
+async function rotate(folder: string, newest: Backup & Taker, dayOf: (at: number) => number): Promise<void> {
+  const own = (await listBackups(folder)).filter(one => isBy(newest, one))
   const taken = own.map(({ name, takenAt, found }) => ({
     name,
     at: Date.parse(takenAt),
     isGood: found?.violations === 0,
   }))
-  for (const { name } of outdated(taken, dayOf)) await removeBackup(folder, name)
+  for (const { name } of outdated(taken, dayOf, Date.parse(newest.takenAt))) await removeBackup(folder, name)
 }

@@ -22,6 +22,15 @@ it('keeps the last 24 backups, one a day for 14 days and one a week for 8 weeks,
   expect(backups.length).toBeLessThanOrEqual(24 + 14 + 8)
 })
 
+it('does not let backups that are dated in the future push out the real ones', () => {
+  const hourly = (from: number, length: number) =>
+    Array.from({ length }, (_, n) => ({ at: from + n * hour, isGood: true }))
+  const [real, future] = [hourly(now - 23 * hour, 24), hourly(now + 5 * 365 * 24 * hour, 24 * 70)]
+  const gone = outdated([...real, ...future], dayOf, now)
+  expect(gone.filter(one => real.includes(one))).toEqual([])
+  expect(future.length - gone.length).toBeLessThanOrEqual(24 + 14 + 8)
+})
+
 it('keeps each day’s last backup, which covers the whole evening', () => {
   const day = Array.from({ length: 30 }, (_, n) => ({ at: now + n * hour, isGood: true }))
   const [gone] = outdated(day, dayOf)

@@ -18,11 +18,16 @@ type BackupDayResolver = (at: number) => number
 /**
  * The backups to delete.
  * @param taken when each backup was taken, and whether it passed verification
+ * @param nowMs backups dated after this rotate among themselves, so that they cannot push out the others
  */
 export function outdated<T extends { at: number; isGood: boolean }>(
   taken: readonly T[],
   dayOf: BackupDayResolver,
+  nowMs = Number.POSITIVE_INFINITY,
 ): T[] {
+  const future = taken.filter(({ at }) => at > nowMs)
+  if (future.length > 0)
+    return [future, taken.filter(({ at }) => at <= nowMs)].flatMap(group => outdated(group, dayOf))
   const newestFirst = [...taken].sort((a, b) => b.at - a.at)
   const stays = new Set([...newestFirst.slice(0, kept.last), newestFirst.find(({ isGood }) => isGood)])
   const oneOfEach = (most: number, periodOf: BackupDayResolver) => {

@@ -156,6 +156,23 @@ it('takes hourly backups once a folder is set, and reports the problem until it 
   await until(({ task }) => task?.kind === 'backup')
 }, 60_000)
 
+it('returns to its schedule when a clock that was five years fast is corrected', async () => {
+  const fastMinutes = 1_826 * 24 * 60
+  now += fastMinutes * minute
+  await start()
+  await backups.keepIn(join(home, 'chosen'))
+  await backups.backUp('ines')
+  now -= fastMinutes * minute
+  await backups.schedule.look()
+  now += 15 * minute
+  await backups.schedule.look()
+  const takenAt = '2026-11-20T18:15:00.000Z'
+  expect(backups.state().backups).toHaveLength(2)
+  await backups.schedule.look()
+  await eventually(() => expect(backups.state().lastVerified).toMatchObject({ takenAt }))
+  expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
+})
+
 it('does not wait an hour after a power cut interrupts a backup’s verification', async () => {
   const till = await venue.start()
   const folder = join(home, 'disk')

@@ -89,7 +89,7 @@ export function createBackups(
   const missing = tellMissing(replica)
   const closing = new AbortController()
   const queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
-  const startedAt = clock.now()
+  let startedAt = clock.now()
   let wanted = replica.state.terminals.get(terminalId)?.backupFolder
   let backups: Backup[] = []
   let task: BackupTask | undefined
@@ -110,11 +110,11 @@ export function createBackups(
   const isForeign = (backup: Backup) => isOfAnotherVenue(backup, knownOwnerId(replica))
   const hasNode = () => (home.nodes ?? home.nodeAgent?.state().ownEndpoint) !== undefined
   const backsUpUnasked = () => hasNode() || (home.runBy !== 'others' && !options.isInFoyer)
+  /** A time that was noted while the clock was fast must not delay the next backup until that date. */
+  const isPast = ({ takenAt }: Pick<Backup, 'takenAt'>) => Date.parse(takenAt) <= clock.now()
   const nextAt = () => {
     if (!backsUpUnasked() && wanted === undefined) return undefined
-    // Ignore backups that are dated in the future because of a wrong clock. They would delay the next backup until that
-    // date.
-    const isPast = ({ takenAt }: Backup) => Date.parse(takenAt) <= clock.now()
+    startedAt = Math.min(startedAt, clock.now())
     const lastOwn = backups.find(one => one.terminalId === terminalId && !isForeign(one) && isPast(one))
     // Retake a backup if its verification was interrupted, but not if it failed. Repeated bad backups would push the good
     // ones out of the rotation.
@@ -123,14 +123,14 @@ export function createBackups(
     let due = dueAt(startedAt, last, dayOf)
     if (restored?.isTakeOver && restored.terminalId === terminalId)
       due = Math.min(due, dueAfterTakeOver(startedAt, last, Date.parse(restored.at)))
-    return Math.max(due, problem ? Date.parse(problem.at) + againMs : 0)
+    return Math.max(due, problem && isPast({ takenAt: problem.at }) ? Date.parse(problem.at) + againMs : 0)
   }
 
   /** The folder's last good backup, if it has not been announced to the other tills. A full store rejects the announcement. */
   const unannounced = () => {
     const own = lastVerifiedIn(
       folder(),
-      backups.filter(backup => !isForeign(backup)),
+      backups.filter(backup => !isForeign(backup) && isPast(backup)),
     )
     return own && own.takenAt > (settingOf(replica.state, 'backup')?.takenAt ?? '') ? own : undefined
   }
@@ -271,7 +271,7 @@ export function createBackups(
     async work() {
       const due = nextAt()
       if (due !== undefined && clock.now() >= due) await backUp(terminalId)
-      else if (wanted !== undefined && !task && !problem && clock.now() - listedAt >= listEveryMs)
+      else if (wanted !== undefined && !task && !problem && Math.abs(clock.now() - listedAt) >= listEveryMs)
         await look().catch(fail)
       else if (!task) await announce()
     },

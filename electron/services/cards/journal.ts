@@ -40,8 +40,13 @@ export const isOwed = (entry: CardJournalEntry): boolean =>
 /** How long the journal keeps a settled task. */
 export const keptMs = 90 * 24 * 60 * 60_000
 
-/** Opens the journal, and drops the settled entries that are older than ninety days. */
-export async function openCardJournal(path: string, log: Log, now: () => number): Promise<CardJournal> {
+/** Opens the journal, and drops the settled entries that are ninety days older than the trusted time, if there is one. */
+export async function openCardJournal(
+  path: string,
+  log: Log,
+  now: () => number,
+  trustedMs: number | undefined,
+): Promise<CardJournal> {
   const entries = new Map<string, CardJournalEntry>()
   const take = (entry: CardJournalEntry) => {
     entries.delete(entry.taskId)
@@ -50,7 +55,8 @@ export async function openCardJournal(path: string, log: Log, now: () => number)
   for await (const entry of linesOf<CardJournalEntry>(path, log)) take(entry)
   if (existsSync(path)) {
     for (const entry of entries.values())
-      if (entry.at < now() - keptMs && !entry.sentAfter && !isOwed(entry)) entries.delete(entry.taskId)
+      if (entry.at < (trustedMs ?? 0) - keptMs && !entry.sentAfter && !isOwed(entry))
+        entries.delete(entry.taskId)
     await writeWhole(path, [...entries.values()].map(entry => `${JSON.stringify(entry)}\n`).join(''))
   }
   const file = await openJournalFile<CardJournalEntry>(path)

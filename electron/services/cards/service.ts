@@ -12,6 +12,7 @@ import { Feed, venueCurrency } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { hostOf } from '../../terminal/hosted'
 import { editTill } from '../../terminal/till-record'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
 import { dayAt, venueToday } from '../../terminal/venue-day'
 import { readOrder } from '../orders'
@@ -53,7 +54,12 @@ const pausesMs = [250, 1_000, 2_000, 4_000]
 /** Opens the journal of the card terminal's tasks. The terminal itself is not contacted until the first task. */
 export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
   const { connection, replica, terminalId, dataDir, clock, log } = options
-  const journal = await openCardJournal(join(dataDir, 'cards.ndjson'), log, () => clock.now())
+  const journal = await openCardJournal(
+    join(dataDir, 'cards.ndjson'),
+    log,
+    () => clock.now(),
+    trustedNowMs(options),
+  )
   const closing = new AbortController()
   const epoch = randomUUID()
   let changes = 0

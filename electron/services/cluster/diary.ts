@@ -117,10 +117,9 @@ export class Diary {
       ['making-room', 'room-made', 'room-not-made'].includes(is),
     )
     if (before && lastOfRoom?.is === 'making-room') this.#add({ is: 'room-not-made', at: this.#startedAt })
-    // After a power cut, the exact downtime is unknown.
-    const offMs = before?.isClosed
-      ? Math.max(0, Date.parse(this.#startedAt) - Date.parse(before.aliveAt))
-      : undefined
+    // After a power cut, the exact downtime is unknown. The same applies if the clock has been set back.
+    const isKnown = before?.isClosed && before.aliveAt <= this.#startedAt
+    const offMs = isKnown ? Date.parse(this.#startedAt) - Date.parse(before.aliveAt) : undefined
     this.#add({ is: 'till-started', at: this.#startedAt, ...(offMs !== undefined && { lastedMs: offMs }) })
     for (const event of since) this.#add(event)
   }

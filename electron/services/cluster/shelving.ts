@@ -10,8 +10,8 @@ import {
   shelvedBy,
 } from '../../data/replica'
 import { reaches } from '../../terminal/format-version'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
-import { slowestClockMs } from '../../terminal/venue-clock'
 
 const dayMs = 86_400_000
 /** An event is shelved this long after it ends. The seat search looks back half as far. */
@@ -87,7 +87,8 @@ export async function shelve(
     (await connection.txn({ compare: [unchanged(key, kv?.modRevision ?? 0)], success: [op] })).succeeded
   if (!reaches(state, formatVersions.changes)) return !kv || write(remove(key))
 
-  const nowMs = slowestClockMs(state.presences, clockMs)
+  const nowMs = trustedNowMs({ replica, clock: { now: () => clockMs } })
+  if (nowMs === undefined) return true
   const next = shelfFor(state, nowMs)
   const isSame = isDeepStrictEqual(shelvedEvents(state, shelf, nowMs), shelvedEvents(state, next, nowMs))
   // An erased person's username must not remain on the shelf.

@@ -1,6 +1,15 @@
+import { hasEnded } from '#shared/codes/gift-end'
+import type { Connection } from '../../cluster/etcd/model'
 import type { keyspace } from '../../data/keyspace'
+import { systemClock } from '../../platform/clock'
+import { readDateSources, surelyPassedMs } from '../../terminal/trusted-date'
 
 export type StoredGift = ReturnType<typeof keyspace.gift.read>
+
+/** Whether a card has expired. While the date is in doubt, that is judged at the last trusted time. */
+export const hasSurelyEnded = async (connection: Connection, gift: StoredGift): Promise<boolean> =>
+  hasEnded(gift, systemClock.now()) &&
+  hasEnded(gift, surelyPassedMs(await readDateSources(connection, systemClock)))
 
 /** Whether a card was cancelled without ever being used or blocked. */
 export const isBlank = (gift: StoredGift, currency: string): boolean =>

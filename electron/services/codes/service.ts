@@ -1,5 +1,6 @@
 import { joined } from '#shared/base/folded'
 import type { VoucherSettings } from '#shared/codes/contract'
+import { hasEnded } from '#shared/codes/gift-end'
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import type { Compare, Connection } from '../../cluster/etcd/model'
@@ -8,7 +9,7 @@ import { type Decoded, keyspace, prefixEnd } from '../../data/keyspace'
 import { withChangedFields } from '../../terminal/changed-fields'
 import { type EditOptions, editRecord, found, type RecordChange } from '../../terminal/edit-record'
 import { createArticles } from './articles'
-import { isReusable, type StoredGift } from './gift-card'
+import { hasSurelyEnded, isReusable, type StoredGift } from './gift-card'
 import { type RecogniseOptions, recognise } from './recognise'
 import { allCodes, type CodeKind, storedCode } from './stored-code'
 
@@ -58,7 +59,9 @@ export function createCodes(options: EditOptions & RecogniseOptions): Codes {
       const kv = await connection.get(keyspace.gift.key(code))
       if (!kv) throw new Refusal('NOT_FOUND', { what: 'gift card', id: code })
       const { replacedBy: _secret, ...gift } = keyspace.gift.read(kv)
-      return giftCard(code, gift)
+      // Pages compare the expiry date with their own date, so withhold it if only a doubtful date has passed it.
+      const isSpared = hasEnded(gift, Date.now()) && !(await hasSurelyEnded(connection, gift))
+      return giftCard(code, isSpared ? { ...gift, until: undefined } : gift)
     },
 
     async giftsOwed() {

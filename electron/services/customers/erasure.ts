@@ -12,6 +12,7 @@ import { keyspace, prefixEnd } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { editTries, found } from '../../terminal/edit-record'
+import { readDateSources, surelyPassedMs } from '../../terminal/trusted-date'
 import { addressKey, registrationEnded } from './addresses'
 import { type Dossier, dossierOf, erasureOf, exportOf } from './dossier'
 import { withDatesNow } from './history'
@@ -48,7 +49,8 @@ export async function momentOf({
 }: Pick<CustomerDependencies, 'connection' | 'clock'>): Promise<RetentionCheck> {
   const { retention } = keyspace.config
   const kv = await connection.get(retention.key())
-  return { at: instantOf(clock), retention: kv ? retention.read(kv) : usualRetention }
+  const passed = new Date(surelyPassedMs(await readDateSources(connection, clock))).toISOString()
+  return { at: instantOf(clock), passed, retention: kv ? retention.read(kv) : usualRetention }
 }
 
 export function createRights(parts: CustomerDependencies): Rights {

@@ -13,6 +13,8 @@ import { asRead } from './records'
 /** When an erasure takes place, and which retention rule applies. */
 export interface RetentionCheck {
   at: string
+  /** The time against which retention periods end, if it may differ from `at` because the date is in doubt. */
+  passed?: string
   retention: Retention
 }
 
@@ -26,9 +28,12 @@ export const futureTickets = (order: Order, at: string): number =>
     : 0
 
 /** The last day on which an order's invoice address is retained; undefined if there is no invoice or the period has expired. */
-export function keptUntil({ invoice }: Order, { at, retention }: RetentionCheck): string | undefined {
+export function keptUntil(
+  { invoice }: Order,
+  { at, passed = at, retention }: RetentionCheck,
+): string | undefined {
   const day = invoice && invoiceKeptUntil(invoice.issuedAt, retention)
-  return day !== undefined && day >= at.slice(0, 10) ? day : undefined
+  return day !== undefined && day >= passed.slice(0, 10) ? day : undefined
 }
 
 /** An order stripped of everything that identifies its customer, except an invoice address that must be retained. */

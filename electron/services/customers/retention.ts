@@ -7,6 +7,7 @@ import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, prefixEnd } from '../../data/keyspace'
 import type { Actor } from '../../terminal/audit-log'
 import { editRecord, editTries } from '../../terminal/edit-record'
+import { readDateSources, trustedNowMs } from '../../terminal/trusted-date'
 import { readOrders } from '../orders'
 import { dossierOf, erasureOf } from './dossier'
 import { eraseAsRead, momentOf } from './erasure'
@@ -20,7 +21,8 @@ import { asRead, changed, type PersonRecord, recordOf } from './records'
 /** Erases names automatically when their retention period expires. */
 export interface Retaining extends Service<'customerRecords', 'retention' | 'setRetention'> {
   /**
-   * Erases everything that is due, unless a till has already run today's sweep. Each write is a compare-and-swap, so no
+   * Erases everything that is due, unless the date is in doubt or a till has already run today's sweep.
+   * Each write is a compare-and-swap, so no
    * customer is erased twice, and a customer who has just returned is not erased.
    */
   eraseDue(by: Actor, signal?: AbortSignal): Promise<void>
@@ -171,13 +173,16 @@ export function createRetention(parts: CustomerDependencies): Retaining {
     },
 
     async eraseDue(by, signal) {
+      const nowMs = trustedNowMs(await readDateSources(connection, parts.clock))
+      if (nowMs === undefined) return
       const moment = await momentOf(parts)
+      const today = new Date(nowMs).toISOString()
       const { months } = moment.retention
-      const invoices = await dueInvoices(moment)
+      const invoices = await dueInvoices({ ...moment, at: today })
       if (months === undefined && invoices.length === 0) return
-      if (!(await takesTheDay(moment.at.slice(0, 10)))) return
+      if (!(await takesTheDay(today.slice(0, 10)))) return
       for (const invoice of invoices) await forgetAddress(invoice, moment).catch(skip)
-      if (months !== undefined) await eraseAway(by, moment, monthsBefore(moment.at, months), signal)
+      if (months !== undefined) await eraseAway(by, moment, monthsBefore(today, months), signal)
     },
   }
 }

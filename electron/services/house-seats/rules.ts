@@ -10,6 +10,7 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { keyspace } from '../../data/keyspace'
 import { holdRulesOf, loadedEvents } from '../../data/replica'
 import { editRecord, found } from '../../terminal/edit-record'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import type { SellingService } from '../selling'
@@ -63,6 +64,7 @@ export function releaseByRules(options: TerminalParts & { selling: SellingServic
   const { replica, clock, selling } = options
   async function work() {
     if (!Object.values(holdRulesOf(replica.state)).some(rule => rule.goesByItself)) return
+    if (trustedNowMs(options) === undefined) return
     for (const { eventId } of loadedEvents(replica.state)) {
       const { state } = replica
       const event = state.inventories.get(eventId)?.event?.value

@@ -4,6 +4,7 @@ import { allUnder } from '../../cluster/etcd/all-under'
 import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { getPrefix, maxOps, rangeAt } from '../../cluster/etcd/txn'
 import { keyspace, type StoredMail } from '../../data/keyspace'
+import { surelyPassedMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey } from '../orders'
 import { readerOf } from './readers'
@@ -74,7 +75,7 @@ export async function afterItsTime(
     const event = replica.state.inventories.get(eventId)?.event?.value
     return event?.end ?? event?.start ?? eventStart
   })
-  const isRecent = (at: string) => Date.parse(at) + keptMs > clock.now()
+  const isRecent = (at: string) => Date.parse(at) + keptMs > surelyPassedMs({ replica, clock })
   const isNeeded =
     dueBackMinor(order) > 0 || [...ends, ...(order.steps ?? []).map(({ at }) => at)].some(isRecent)
   return isNeeded ? { ...message, dueAt: instantAt(clock.now() + keptMs) } : forgotten(message)

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { backgroundJob } from '../../cluster/background-job'
 import type { MailFolder, StoredMail } from '../../data/keyspace'
 import { settingOf } from '../../data/replica'
-import { slowestClockMs } from '../../terminal/venue-clock'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import { doubtRestored } from './after-restore'
 import { type Courier, deliver } from './deliver'
 import type { Server } from './failures'
@@ -31,8 +31,8 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
   let isClosing = false
   let onItsWay: Promise<unknown> | undefined
 
-  /** Irreversible steps use the slowest till's clock, so that one wrong clock cannot drop messages early. */
-  const aheadMs = () => clock.now() - slowestClockMs(replica.state.presences, clock.now())
+  /** Irreversible steps wait for the trusted time, so that a wrong clock cannot drop messages early. */
+  const aheadMs = () => clock.now() - (trustedNowMs(options) ?? Number.NEGATIVE_INFINITY)
 
   /** Calls `act` for each message that has been due for `afterMs`. @returns when to check the `shelf` folder again */
   async function each(

@@ -5,6 +5,7 @@ import type { KeyValue, Op } from '../../cluster/etcd/model'
 import { maxOps, nested, put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, noEvent } from '../../data/keyspace'
 import { toldState } from '../../data/replica'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
 import { linkedUsernames } from './linked'
 import { isShutOut, type RevocationSource } from './shut-out'
@@ -110,9 +111,10 @@ export function createInboxes({
       }
     },
     async markRead(username, notificationIds) {
+      const oldMs = (trustedNowMs({ replica, clock }) ?? 0) - keptForMs
       const writes = (await entriesOf(await linkedUsernames(connection, username))).flatMap(
         ({ kv, value, notificationId, readOnly }, rank): Op[] => {
-          if (rank >= shownAtMost && Date.parse(value.at) < clock.now() - keptForMs) return [remove(kv.key)]
+          if (rank >= shownAtMost && Date.parse(value.at) < oldMs) return [remove(kv.key)]
           if (value.read || readOnly || notificationIds?.includes(notificationId) === false) return []
           // The comparison prevents an erased person's entry from being recreated.
           const success = [put(kv.key, keyspace.inbox.encode({ ...value, read: true }))]

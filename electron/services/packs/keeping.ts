@@ -2,6 +2,7 @@ import { type Event, salesEndMs } from '#shared/events/event'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { keyspace } from '../../data/keyspace'
 import { listedEvent, loadedEvents } from '../../data/replica'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { readDivision } from './division'
 import type { SavedPacks } from './files'
@@ -53,11 +54,12 @@ export function keepPacks(
       const [began, done] = [clock.monotonic(), fresh]
       const nowMs = venueClockMs(replica.state.presences, clock.now())
       const saved = new Set((await files.list()).packs.map(({ eventId }) => eventId))
-      const comingEvent = (eventId: string) => {
-        const event = listedEvent(replica.state.inventories.get(eventId), nowMs)
+      const comingEvent = (eventId: string, atMs = nowMs) => {
+        const event = listedEvent(replica.state.inventories.get(eventId), atMs)
         return event?.status === 'cancelled' ? undefined : event
       }
-      for (const eventId of saved) if (!comingEvent(eventId)) await files.remove(eventId)
+      const trustedMs = trustedNowMs(parts) ?? 0
+      for (const eventId of saved) if (!comingEvent(eventId, trustedMs)) await files.remove(eventId)
       for (const { eventId } of loadedEvents(replica.state)) {
         if (signal.aborted) return
         const event = comingEvent(eventId)

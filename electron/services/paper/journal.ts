@@ -70,9 +70,13 @@ export const isDone = ({ job, printed, dismissed }: JobRecord) => dismissed || p
 /**
  * Opens or creates the journal at `path`. A line left incomplete by a crash is discarded, since its piece was never sent.
  * Old finished jobs are removed from the file. Unfinished jobs are kept, however old they are.
- * @param now milliseconds since the epoch
+ * @param now the trusted time in milliseconds since the epoch, if there is one
  */
-export async function openPrintJournal(path: string, log: Log, now: number): Promise<PrintJournal> {
+export async function openPrintJournal(
+  path: string,
+  log: Log,
+  now: number | undefined,
+): Promise<PrintJournal> {
   const jobs = new Map<string, JobRecord>()
   let forgotten = 0
   const forget = (jobId: string) => {
@@ -98,7 +102,7 @@ export async function openPrintJournal(path: string, log: Log, now: number): Pro
   await cutTornLine(path, log)
   for await (const line of linesOf<PrintJournalLine>(path, log)) take(line)
   for (const [jobId, record] of jobs)
-    if (isDone(record) && now - Date.parse(record.job.at) > rememberedMs) forget(jobId)
+    if (isDone(record) && (now ?? 0) - Date.parse(record.job.at) > rememberedMs) forget(jobId)
   if (forgotten > 0) await rewrite(path, [...jobs.values()].flatMap(linesAbout), log)
 
   const file = await openJournalFile<PrintJournalLine>(path)

@@ -17,6 +17,7 @@ import { platform } from '../../platform/os'
 import type { PrintQueue } from '../../platform/os/model'
 import { found } from '../../terminal/edit-record'
 import type { PersistedValue } from '../../terminal/kept'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
 import { revokeTicketKey, ticketKeysOf } from '../codes'
 import { type Orders, readOrder } from '../orders'
@@ -98,7 +99,7 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
   const { connection, replica, dataDir, clock, auditLog, printers, log } = options
   const ticketKey = await openTerminalKey(options)
   const settings = await createSettings(options)
-  const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, clock.now())
+  const journal = await openPrintJournal(join(dataDir, 'paper.ndjson'), log, trustedNowMs(options))
   const documents = documentsOf({
     ...options,
     signer: ticketKey.signer,

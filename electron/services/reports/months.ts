@@ -12,6 +12,7 @@ import { venueDays } from '../../data/warehouse/venue-days'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { editTries } from '../../terminal/edit-record'
+import { recordedDoubt, surelyPassedMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
 import { venueClockMs } from '../../terminal/venue-clock'
 import { copyIsCurrent, copyReached } from './copy-reached'
@@ -34,6 +35,10 @@ export const createMonths = (options: MonthCloseDependencies): Service<'reports'
     const { momentOf } = await venueDays(connection)
     const today = dayText(momentOf(venueClockMs(replica.state.presences, clock.now())).day)
     if (month >= monthOf(today)) throw new Refusal('MONTH_NOT_OVER', {})
+    // A closed month cannot be reopened.
+    const isInDoubt = recordedDoubt(options.replica, clock.now()) !== undefined
+    if (isInDoubt && month >= monthOf(dayText(momentOf(surelyPassedMs(options)).day)))
+      throw new Refusal('MONTH_NOT_OVER', {})
     for (let tries = 0; tries < editTries; tries++) if (await closeUntil(options, by, month)) return
     throw new Refusal('EDITED_MEANWHILE', { what: coded.thing.accounts() })
   },

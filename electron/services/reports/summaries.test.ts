@@ -51,6 +51,7 @@ const start = (into: string | undefined) => {
       changed: async () => {},
     },
     clock: { now: () => now, monotonic: () => elapsedMs, after: () => () => {} },
+    replica: { state: { settings: new Map(), presences: new Map() } },
     terminalId: 'T01',
     log: quietLog,
   })

@@ -7,6 +7,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { type ObservableState, toldState } from '../../data/replica'
 import type { Warehouse } from '../../data/warehouse'
 import type { PersistedValue } from '../../terminal/kept'
+import { type DateEvidence, trustedNowMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
 import { copyIsCurrent } from './copy-reached'
 
@@ -28,6 +29,7 @@ const againMs = 60_000
 const settledMs = 5 * 60_000
 
 interface KeepSummariesOptions extends Uses<'terminalId' | 'clock' | 'log'> {
+  replica: DateEvidence
   folder: string | undefined
   venue(): Pick<Welcome, 'timeZone' | 'businessDayStartsAt' | 'languages'>
   written: PersistedValue<WrittenSummary>
@@ -80,8 +82,11 @@ export function keepSummaries(options: KeepSummariesOptions): Summaries {
       })
     last ??= await written.read()
     if (last?.folder === into && !told.state().writtenUntil) tell()
+    // A summary written under a future date would count all days until then as done.
+    const nowMs = trustedNowMs(options)
+    if (nowMs === undefined) return
     const { timeZone, businessDayStartsAt } = venue()
-    const today = businessDays(timeZone, businessDayStartsAt)(clock.now() - settledMs).day
+    const today = businessDays(timeZone, businessDayStartsAt)(nowMs - settledMs).day
     for (const day of daysDue(last?.folder === into ? last.day : undefined, today)) {
       const problem = await write(into, day, signal)
       if (signal.aborted || folder !== into) return

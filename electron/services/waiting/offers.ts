@@ -8,7 +8,7 @@ import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type WaitingListEntry } from '../../data/keyspace'
 import { keptOf, settingOf, venueOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
-import { slowestClockMs } from '../../terminal/venue-clock'
+import { trustedNowMs } from '../../terminal/trusted-date'
 import { isHoldGoing, wouldStayHeld } from '../house-seats'
 import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
 import { shortenOffers } from './earlier-start'
@@ -166,12 +166,9 @@ async function noteNeeded(
 }
 
 /** Removes expired bypasses, and the lists of past or deleted performances. */
-async function forgetEnded({
-  connection,
-  replica: { state },
-  clock,
-}: WaitingListDependencies): Promise<void> {
-  const nowMs = slowestClockMs(state.presences, clock.now())
+async function forgetEnded({ connection, replica, clock }: WaitingListDependencies): Promise<void> {
+  const [{ state }, nowMs] = [replica, trustedNowMs({ replica, clock })]
+  if (nowMs === undefined) return
   const isOver = (eventId: string) => {
     const event = state.inventories.get(eventId)?.event?.value
     return event ? !isListed(event, nowMs) : !state.inventories.has(eventId)

@@ -42,7 +42,7 @@ export const shopOrder = {
 }
 
 /** Keys that tills write automatically during start-up or recovery. */
-const ofUpkeep = /^(audit|ledger|step|terminal|era|recovered|stamp|inbox|told):/
+const ofUpkeep = /^(audit|ledger|step|terminal|era|recovered|stamp|inbox|told):|^config:date$/
 
 /** All stored keys that a restore must leave unchanged. */
 export const booksOf = async (venue: RestoringVenue) =>

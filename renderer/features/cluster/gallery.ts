@@ -4,6 +4,8 @@ import type { GalleryState } from '../../gallery/state'
 import { loseQuorum, notUp, withStatus } from '../../gallery/troubles'
 import { topologyOf } from '../computers/example-topologies'
 
+const doubtfulDate = { shownAt: '2031-03-12T09:00:00.000Z', trustedAt: '2026-03-12T09:00:00.000Z' }
+
 export const states: Record<string, GalleryState> = {
   'starting/full': {
     ...notUp,
@@ -49,6 +51,26 @@ export const states: Record<string, GalleryState> = {
     path: '/cluster/health',
     ...withStatus({ clockDeviations: [{ terminalId: 'T02', aheadMs: 86_400_000, isSure: true }] }),
     shows: ({ appText }) => appText.chip.issues(1),
+  },
+  'health/date-after-gap': {
+    path: '/cluster/health',
+    ...withStatus({ dateDoubt: { ...doubtfulDate, why: 'gap' } }),
+    shows: ({ healthText }) => healthText.date.says,
+  },
+  'health/date-jumped-at-counter': {
+    path: '/counter',
+    role: 'cashier',
+    ...withStatus({ dateDoubt: { ...doubtfulDate, why: 'jump' } }),
+    shows: ({ healthText }) => healthText.date.next,
+  },
+  'health/clocks-disagree-at-counter': {
+    path: '/counter',
+    role: 'cashier',
+    ...withStatus({
+      dateDoubt: { why: 'disagree', shownAt: doubtfulDate.trustedAt },
+      clockDeviations: [{ terminalId: 'T02', aheadMs: 1_826 * 86_400_000, isSure: true }],
+    }),
+    shows: ({ healthText }) => healthText.date.correctThat,
   },
   'health/stays-full': {
     path: '/cluster/health',

@@ -2,6 +2,7 @@ import { type BackgroundJob, backgroundJob } from '../../../cluster/background-j
 import { keptIn } from '../../../cluster/data-folder'
 import { ClusterFailure } from '../../../cluster/etcd/model'
 import { restoreEpochIn, settingOf } from '../../../data/replica'
+import { trustedNowMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
 import { afterErasures } from '../../customers'
 import { keptForMs } from '../rotation'
@@ -17,7 +18,7 @@ interface UpkeepOptions extends Uses<'connection' | 'replica' | 'clock' | 'log'>
 
 /** Removes erased people from the change journal, and drops changes that are in every retained backup. */
 export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
-  const { replica, clock, ownDir, journal, witness } = options
+  const { replica, ownDir, journal, witness } = options
   return [
     afterErasures(options, keptIn(ownDir).erasedFrom('changes'), async revision => {
       const restoreEpoch = restoreEpochIn(replica.state)
@@ -34,9 +35,10 @@ export function journalUpkeep(options: UpkeepOptions): BackgroundJob[] {
       atOnce: true,
       async work() {
         const oldestAt = settingOf(replica.state, 'backup')?.oldestAt
-        if (oldestAt === undefined) return
+        const nowMs = trustedNowMs(options)
+        if (oldestAt === undefined || nowMs === undefined) return
         // Another till, or a command, may have taken an older backup.
-        const neededFrom = Math.min(Date.parse(oldestAt), clock.now() - keptForMs)
+        const neededFrom = Math.min(Date.parse(oldestAt), nowMs - keptForMs)
         await journal.dropBefore(new Date(neededFrom).toISOString())
       },
     }),

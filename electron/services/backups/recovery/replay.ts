@@ -12,6 +12,7 @@ import {
   rememberedForMs,
   restoreEpochKey,
 } from '../../../data/keyspace'
+import { trustedNowMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
 import { eraseDoubles, erasedMark, finishErasures, removal } from '../../customers'
 import {
@@ -57,7 +58,7 @@ export async function replay(
 }
 
 async function replayAll(...[options, reading, onBack]: Parameters<typeof replay>): Promise<void> {
-  const { connection, clock, log } = options
+  const { connection, log } = options
   const { era: restoreEpoch } = reading
   const changes = inReplayOrder(await handedChanges(connection))
   const forgotten = await forgottenIn(options, restoreEpoch, changes)
@@ -75,7 +76,7 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
       const erased = erases && keys.get(key)
       if (value === undefined) ops.push(...(erased ? removal(erased) : [remove(key)]))
       else if (!kindOf(key)?.traits.onLease) ops.push(put(key, value))
-      else if (clock.now() - Date.parse(at) < rememberedForMs) {
+      else if ((trustedNowMs(options) ?? 0) - Date.parse(at) < rememberedForMs) {
         leaseId ??= await connection.leases.grant(rememberedForMs / 1_000)
         ops.push(put(key, value, { leaseId }))
       }

@@ -20,7 +20,7 @@ const { config } = keyspace
 const demoKey = config.demo.key()
 
 /** The key prefixes that show that a cluster is in use. Merely starting a terminal writes none of them. */
-const worked = ['user:', 'venue:', 'section:', 'event:', 'area:', 'ticket:', 'claim:', 'order:', 'config:']
+const worked = ['user:', 'venue:', 'section:', 'event:', 'area:', 'ticket:', 'claim:', 'order:']
 
 const noneUnder = (prefix: string): Compare => ({
   key: prefix,
@@ -29,6 +29,12 @@ const noneUnder = (prefix: string): Compare => ({
   is: '=',
   revision: 0,
 })
+
+/** The only setting that starting a terminal writes is the trusted date. */
+const noSettings: Compare[] = [
+  { ...noneUnder('config:'), rangeEnd: config.date.key() },
+  { ...noneUnder('config:'), key: prefixEnd(config.date.key()) },
+]
 
 /**
  * Fills an empty cluster with the demo venue, generated from `seed` (an integer) and `now` (epoch milliseconds). Users
@@ -97,7 +103,7 @@ async function begin(
   // Read first: a full cluster refuses even a write whose condition fails, and the till must still be able to start.
   if (await isComplete(connection)) return { outcome: 'already-loaded' }
   const { succeeded, revision, results } = await sendUntilAnswered(connection, {
-    compare: worked.map(noneUnder),
+    compare: [...worked.map(noneUnder), ...noSettings],
     success: [put(demoKey, config.demo.encode(note))],
     failure: [get(demoKey)],
   })

@@ -5,6 +5,7 @@ import { put, remove } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import { instantOf } from '../../../platform/clock'
 import type { AuditLogEntry as Deed } from '../../../terminal/audit-log'
+import { readDateSources, surelyPassedMs } from '../../../terminal/trusted-date'
 import { isBlank, type StoredGift } from '../../codes'
 import { codesInOrders, codesInUse } from './codes-in-use'
 import { once } from './once'
@@ -45,6 +46,11 @@ export async function giftShelf({
     codesInUse(parts.connection, 'oldCode'),
     codesInUse(parts.connection, 'voucher'),
   ])
+
+  const passedMs = surelyPassedMs(await readDateSources(parts.connection, parts.clock))
+  /** Whether only a date that is in doubt has passed this expiry. A card that the file calls expired ends today. */
+  const isSpared = (until: string | undefined) =>
+    !hasEnded({ until }, passedMs) && hasEnded({ until }, parts.clock.now() - 86_400_000)
 
   function fateOfNew(code: string) {
     if (others.some(has => has(code))) return 'shares-code'
@@ -87,7 +93,7 @@ export async function giftShelf({
     nameOf: codeOf,
     rowsOf: ({ value }) => Number(!isBlank(value, value.currency) || value.brought?.before !== undefined),
     take({ code, currency, until, isCancelled, isLeftOut, ...said }) {
-      const isOver = isCancelled || isLeftOut
+      const isOver = isCancelled || (isLeftOut && !isSpared(until))
       const balanceMinor = isOver ? 0 : said.balanceMinor
       const fields = { balanceMinor, issuedMinor: balanceMinor, until }
       const held = known.get(joined(code))

@@ -1,10 +1,9 @@
-import { hasEnded } from '#shared/codes/gift-end'
 import { Refusal } from '#shared/contract/refusals'
 import { sum } from '#shared/orders/worth'
 import type { Connection } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
-import type { StoredGift } from '../../codes'
+import { hasSurelyEnded, type StoredGift } from '../../codes'
 import { currentGift } from '../../orders'
 import type { Other } from './step-plan'
 import type { CollectionTender } from './tenders'
@@ -32,7 +31,10 @@ export async function giftMoves(
   currency: string,
 ): Promise<Other[]> {
   const read = await Promise.all(
-    moved.map(async movement => ({ ...movement, ...(await currentGift(connection, movement.code)) })),
+    moved.map(async movement => {
+      const card = await currentGift(connection, movement.code)
+      return { ...movement, ...card, hasEnded: card.gift && (await hasSurelyEnded(connection, card.gift)) }
+    }),
   )
   for (const { code, currentCode, gift, byMinor, isBlocked, isCredit, isOtherCard, isTakenBack } of read)
     if ((isCredit ? gift?.isBlocked : isBlocked) && (isOtherCard || (byMinor < 0 && !isTakenBack)))
@@ -43,7 +45,7 @@ export async function giftMoves(
       })
   return read
     .filter(card => card === read.find(({ key }) => key === card.key))
-    .map(({ code, key, kv }): Other => {
+    .map(({ code, key, kv, hasEnded }): Other => {
       const own = read.filter(movement => movement.key === key)
       const byMinor = sum(own.map(movement => movement.byMinor))
       const gift = kv && keyspace.gift.edit(kv)
@@ -56,16 +58,15 @@ export async function giftMoves(
         throw new Refusal('GIFT_TOO_LOW', {
           code,
           balanceMinor,
-          reason: gift && hasEnded(gift, Date.now()) ? 'ended' : whyUnusable(gift, currency),
+          reason: hasEnded ? 'ended' : whyUnusable(gift, currency),
         })
-      if (byMinor < 0 && hasEnded(gift, Date.now()))
-        throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
+      if (byMinor < 0 && hasEnded) throw new Refusal('GIFT_TOO_LOW', { code, balanceMinor, reason: 'ended' })
       // A refund must not expire with the card it is credited to. If a payment is only being reversed, a future expiry
       // date is kept.
       const after = {
         ...gift,
         ...(byMinor > 0 &&
-          (hasEnded(gift, Date.now()) || own.some(movement => movement.isRefund)) && {
+          (hasEnded || own.some(movement => movement.isRefund)) && {
             until: undefined,
           }),
         balanceMinor: balanceMinor + byMinor,

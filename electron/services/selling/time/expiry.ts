@@ -1,8 +1,8 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { isListed } from '#shared/events/event'
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
+import { reservationClockMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
-import { slowestClockMs } from '../../../terminal/venue-clock'
 import type { Blocks } from '../blocks'
 import { putBackLent } from '../blocks/put-back'
 import type { Overdue } from './overdue'
@@ -22,14 +22,14 @@ interface KeepTimeOptions extends Uses<'connection' | 'replica' | 'clock' | 'ter
  * refuses if it has changed.
  */
 export function keepTime(options: KeepTimeOptions): BackgroundJob {
-  const { replica, clock, terminalId, selling } = options
+  const { replica, terminalId, selling } = options
   let seenReturning: string[] = []
   async function work() {
     // Handle each place one run later, because a journal replay delivers the sale of a lent place after a short delay.
     await putBackLent(options, seenReturning)
     seenReturning = [...replica.state.returning.keys()]
-    const { timedBlocks, presences, inventories } = replica.state
-    const nowMs = slowestClockMs(presences, clock.now())
+    const { timedBlocks, inventories } = replica.state
+    const nowMs = reservationClockMs(options)
     const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)
     if (blocks.length > 0)
       await selling.blocks.releaseDue(blocks.map(([key, block]) => ({ key, ...block }))).catch(unlessRefused)

@@ -5,8 +5,8 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { OverduePlace, PlaceSelection, Released } from '#shared/selling/contract'
 import { keyspace } from '../../../data/keyspace'
 import { locksIn } from '../../../data/replica'
+import { reservationClockMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
-import { slowestClockMs } from '../../../terminal/venue-clock'
 import { readEntries } from '../../orders'
 import type { OrderChanges } from '../changes'
 import { placesWanted } from '../places/sold-out'
@@ -43,7 +43,7 @@ interface OverdueOptions extends Uses<'connection' | 'replica' | 'clock'> {
 }
 
 export function createOverdue(options: OverdueOptions): Overdue {
-  const { connection, replica, clock, releaseReservation } = options
+  const { connection, replica, releaseReservation } = options
   /** Cached orders by key. Each is reread when the replica shows a different revision. */
   const read = new Map<string, { modRevision: number | undefined; order: Order | undefined }>()
 
@@ -54,8 +54,8 @@ export function createOverdue(options: OverdueOptions): Overdue {
   }
 
   const list = async (): Promise<OverdueOrder[]> => {
-    const { reservations, presences } = replica.state
-    const nowMs = slowestClockMs(presences, clock.now())
+    const { reservations } = replica.state
+    const nowMs = reservationClockMs(options)
     for (const key of read.keys()) if (!reservations.has(key)) read.delete(key)
     const isOver = (until: string) => Date.parse(until) <= nowMs
     // A locked reservation may have been paid.

@@ -39,6 +39,7 @@ export interface ToDo {
     | 'no-backup'
     | 'stick'
     | 'mail'
+    | 'date'
     | `clock of ${string}`
   says: string
   next: string
@@ -62,7 +63,8 @@ export interface Circumstances {
   /** Only admins can read the health. For other users, the status has a shorter account of the nodes. */
   health?: ClusterHealth | undefined
   status?:
-    | (Pick<TerminalStatus, 'phase'> & Partial<Pick<TerminalStatus, 'nodes' | 'clockDeviations'>>)
+    | (Pick<TerminalStatus, 'phase'> &
+        Partial<Pick<TerminalStatus, 'nodes' | 'clockDeviations' | 'dateDoubt'>>)
     | undefined
   topology?: Topology | undefined
   missing: MissingSales
@@ -72,7 +74,7 @@ export interface Circumstances {
 
 /** The one list of findings behind the Health page and the top bar, most urgent first. Empty when all is well. */
 export function toDo({ health, status, topology, missing, asksPaper, mailStop }: Circumstances): ToDo[] {
-  const { phase, nodes = [], clockDeviations = [] } = status ?? {}
+  const { phase, nodes = [], clockDeviations = [], dateDoubt } = status ?? {}
   // Reclaiming space pauses each node in turn, and the page already shows its progress.
   const isInHand = isMakingRoom(health?.task)
   const ofNodes = health ? [...atNodes(health, phase), ...atSaving(health, phase)] : inStatus(nodes)
@@ -86,6 +88,8 @@ export function toDo({ health, status, topology, missing, asksPaper, mailStop }:
     items.push(...atData(health), ...ofSpace, ...atBackups(health), ...atStick(health))
   }
   items.push(...atClocks(clockDeviations))
+  if (dateDoubt && dateDoubt.why !== 'disagree')
+    items.push({ is: 'date', says: healthText.date.says, next: healthText.date.toDo, isUrgent: false })
   if (asksPaper) items.push({ is: 'numbers', ...paperNumbersText.due, isUrgent: false })
   if (mailStop)
     items.push({

@@ -155,6 +155,24 @@ export const healthText: Catalogue['healthText'] = {
     differNext:
       'Vergleichen Sie beide mit einem Handy: Eine Kasse bucht mit falscher Zeit. Schalten Sie dort die automatische Uhrzeit ein.',
   },
+  date: {
+    says: 'Das Datum ist zweifelhaft',
+    toDo: 'Nichts wird nach Datum gelöscht oder verfällt, bis die Uhr stimmt oder ein Admin das Datum unter der oberen Leiste bestätigt.',
+    question: moment => `Ist es wirklich ${moment}?`,
+    jumped: 'Die Uhr des Computers ist gesprungen.',
+    lastUsed: day => `Das letzte bekannte Datum ist der ${day}.`,
+    next: 'Ist das Datum falsch, stellen Sie die Uhr des Computers. Stimmt es, muss ein Admin es bestätigen.',
+    adminNext: 'Ist das Datum falsch, stellen Sie die Uhr des Computers. Stimmt es, bestätigen Sie es.',
+    uses: moment => `Für diese Kasse ist es ${moment}.`,
+    correctThat: 'Stellen Sie die Uhr dieses Computers, oder rufen Sie einen Admin.',
+    correctEither: 'Vergleichen Sie beide Uhren mit einem Handy, und stellen Sie die falsche.',
+    paused: 'Sie können weiter verkaufen; das automatische Löschen ruht.',
+    confirm: 'Datum bestätigen',
+    consequence:
+      'Vergleichen Sie Datum und Jahr mit einem Handy. Nach der Bestätigung werden Kundendaten, Sicherungen und Reservierungen, die demnach zu alt sind, endgültig entfernt.',
+    confirmDay: day => `${day} bestätigen`,
+    cancel: 'Abbrechen',
+  },
   ownDisk: {
     'disk-full': {
       says: 'Das Laufwerk dieses Computers ist voll',

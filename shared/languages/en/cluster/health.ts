@@ -153,6 +153,24 @@ export const healthText = {
     differNext:
       'One of them is recording sales with the wrong time. Check both against a phone, and set the incorrect clock to update automatically.',
   },
+  date: {
+    says: 'The date is in doubt',
+    toDo: 'Nothing is erased or expires by date until the clock is corrected or an admin confirms the date below the top bar.',
+    question: (moment: string) => `Is it really ${moment}?`,
+    jumped: 'The computer’s clock has jumped.',
+    lastUsed: (day: string) => `The last known date is ${day}.`,
+    next: 'If the date is wrong, correct the computer’s clock. If it is right, ask an admin to confirm it.',
+    adminNext: 'If the date is wrong, correct the computer’s clock. If it is right, confirm it.',
+    uses: (moment: string) => `For this till, it is ${moment}.`,
+    correctThat: 'Correct the clock in that computer’s settings, or call an admin.',
+    correctEither: 'Check both clocks against a phone and correct the one that is wrong.',
+    paused: 'You can keep selling, but automatic deletion is paused.',
+    confirm: 'Confirm date',
+    consequence:
+      'Check the date, including the year, against a phone. Once you confirm it, customer data, backups and reservations that are too old by this date are removed for good.',
+    confirmDay: (day: string) => `Confirm ${day}`,
+    cancel: 'Cancel',
+  },
   ownDisk: {
     'disk-full': {
       says: 'This computer’s disk is full',

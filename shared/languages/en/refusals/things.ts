@@ -1,6 +1,7 @@
 /** Names for unnamed things in conflict and limit messages. */
 export const thing = {
   customer: 'customer',
+  date: 'date',
   retention: 'retention',
   window: 'kiosk',
   mailServer: 'mail server',

@@ -4,10 +4,11 @@ import type { Running } from './running'
 import type { TerminalParts } from './uses'
 
 /**
- * `counter` is the application's own terminal. A `training` terminal sells on a copy of the venue. A `hosted` terminal,
- * such as the unattended one, runs in the counter's process without a screen.
+ * `counter` is the application's own terminal. A `training` terminal sells on a copy of the venue. A `test-copy` shows a
+ * backup: it also has training's capabilities, but runs no background jobs, so the data stays as it was saved. A `hosted`
+ * terminal, such as the unattended one, runs in the counter's process without a screen.
  */
-export type TerminalKind = 'counter' | 'training' | 'hosted'
+export type TerminalKind = 'counter' | 'training' | 'test-copy' | 'hosted'
 
 /** An enrolled terminal, which every capability receives when it starts. */
 export interface Terminal extends TerminalParts {

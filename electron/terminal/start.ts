@@ -12,7 +12,7 @@ type AddCapabilities<List, Kind, Has> = List extends readonly [
   Capability<infer Needs, infer Gives, infer Routes, infer AlsoIn>,
   ...infer Rest,
 ]
-  ? Kind extends AlsoIn | 'counter'
+  ? Kind extends AlsoIn | 'counter' | (AlsoIn extends 'training' ? 'test-copy' : never)
     ? Has extends Needs
       ? AddCapabilities<Rest, Kind, Has & Gives & { routes: Routes }>
       : { startsBeforeWhatItNeeds: Exclude<keyof Needs, keyof Has> }
@@ -39,14 +39,17 @@ export async function startCapabilities<
   Base extends Terminal,
 >(floors: List, kind: Kind, base: Base): Promise<Started<List, Kind, Base>> {
   const terminal = { ...base, routes: {}, backgroundJobs: [] as BackgroundJob[] }
+  const isTestCopy = kind === 'test-copy'
+  const fits = (other: TerminalKind) => other === kind || (isTestCopy && other === 'training')
   for (const floor of floors) {
-    const own = floor.filter(({ alsoIn }) => kind === 'counter' || alsoIn?.includes(kind))
+    const own = floor.filter(({ alsoIn }) => kind === 'counter' || alsoIn?.some(fits))
     for (const { start } of own) Object.assign(terminal, await start(terminal))
     await base.patience.untilReachedOrMended(async () => {
       for (const { recover } of own) await recover?.(terminal)
     })
     for (const { backgroundJobs, routes } of own) {
       Object.assign(terminal.routes, routes?.(terminal))
+      if (isTestCopy) continue
       for (const backgroundJob of backgroundJobs?.(terminal) ?? []) {
         terminal.backgroundJobs.push(base.running.add(backgroundJob))
         backgroundJob.begin()

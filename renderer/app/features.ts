@@ -1,7 +1,7 @@
 import { mayCall, type Role } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { type Feature, inOrder, type Screen } from '../declared/feature'
-import { trainingId } from '../transport/training-memory'
+import { testCopy, trainingId } from '../transport/training-memory'
 import { loadedLater } from '../ui/loaded-later'
 import { appText } from '../ui/text'
 
@@ -39,8 +39,8 @@ const offices: Feature = {
 
 const declared = import.meta.glob<Feature>('../features/*/index.ts', { eager: true, import: 'feature' })
 
-/** The declarations of all capabilities. A new folder under `features` is picked up automatically. */
-export const features: readonly Feature[] = [offices, ...Object.values(declared)]
+/** The declarations of all capabilities. A new folder under `features` is picked up automatically. A test copy has no offices. */
+export const features: readonly Feature[] = [testCopy ? {} : offices, ...Object.values(declared)]
 
 /** The screens that a user is allowed to open, in navigation order. */
 export function screensFor({ role, presenter }: SessionUser): readonly Screen[] {

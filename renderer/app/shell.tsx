@@ -2,7 +2,7 @@ import { Suspense, useEffect, useRef } from 'react'
 import { Redirect, Route, Switch, useRoute } from 'wouter'
 import type { SessionUser } from '#shared/users/session-contract'
 import { Slot } from '../declared/slot'
-import { trainingId } from '../transport/training-memory'
+import { testCopy, trainingId } from '../transport/training-memory'
 import { KeysWait } from '../ui/next-screen'
 import { appText, commonText } from '../ui/text'
 import { askAboutUnsaved } from '../ui/unsaved'
@@ -40,7 +40,7 @@ export function Shell({ user }: { user: SessionUser }) {
         <Slot name="strips" />
       </div>
       <div className="flex min-h-0 grow print:block">
-        {trainingId && <ExerciseColumn />}
+        {trainingId && !testCopy && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">
           <Switch>
             {screens.map(({ path, Component }) => (

@@ -3,6 +3,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { Refusal } from '#shared/contract/refusals'
 import type { SessionEnd, SessionStatus, SessionUser } from '#shared/users/session-contract'
 import { Disconnected, terminal } from '../transport'
+import { sessionName } from '../transport/training-memory'
 import { createTryIds } from './try-ids'
 
 /** `unknown` until the terminal confirms whether an earlier session is valid. `why` is set if the terminal ended the session. */
@@ -18,9 +19,7 @@ export const useUser = (): SessionUser | undefined =>
   useSession(state => (state.status === 'signed-in' ? state.user : undefined))
 
 // Kept in this tab's session storage, so that a reload does not sign the user out.
-const storageName = 'ticketcd.session'
-
-export const sessionToken = (): string | null => sessionStorage.getItem(storageName)
+export const sessionToken = (): string | null => sessionStorage.getItem(sessionName)
 
 /** @throws the refusals of the contract's `session.signIn`. */
 export async function signIn(username: string, password: string): Promise<void> {
@@ -68,7 +67,7 @@ export async function resumeSession(client: TerminalClient): Promise<void> {
 }
 
 function forgetSession(why?: SessionEnd): void {
-  sessionStorage.removeItem(storageName)
+  sessionStorage.removeItem(sessionName)
   useSession.setState({ status: 'signed-out', ...(why && { why }) }, true)
 }
 
@@ -85,6 +84,6 @@ export function feedRefused(refusal: Refusal): void {
 }
 
 function begin(session: { token: string; user: SessionUser }) {
-  sessionStorage.setItem(storageName, session.token)
+  sessionStorage.setItem(sessionName, session.token)
   useSession.setState({ status: 'signed-in', user: session.user }, true)
 }

@@ -8,7 +8,7 @@ import { backupFolder } from './backups'
 import { backupFile, restorePreview, restoreProgress } from './restoring'
 
 const done = z.looseObject({})
-const chosen = z.strictObject({ folder: backupFolder, name: z.string().max(255) })
+export const chosen = z.strictObject({ folder: backupFolder, name: z.string().max(255) })
 
 /** The data on a local node's disk. `older` is an earlier copy of the node's own data, and `another` is another node's data. */
 const nodeCopy = z.looseObject({

@@ -31,6 +31,21 @@ it('starts and recovers each floor and starts its background jobs before the nex
   )
 })
 
+it('gives a test copy the capabilities of training and its own, but no background jobs', async () => {
+  const steps: string[] = []
+  const noting = (name: string) => ({
+    start: (_: Terminal) => ({ [name]: steps.push(name) }),
+    backgroundJobs: () => [{ begin: () => steps.push('job') } as unknown as BackgroundJob],
+  })
+  const floor = [
+    capability({ alsoIn: ['training'], ...noting('orders') }),
+    capability(noting('mail')),
+    capability({ alsoIn: ['test-copy'], ...noting('reports') }),
+  ] as const
+  await startCapabilities([floor], 'test-copy', { running: new Running(), patience: impatient } as Terminal)
+  expect(steps).toEqual(['orders', 'reports'])
+})
+
 it('has no service file that is outside a capability', () => {
   expect(readdirSync(services, { withFileTypes: true }).filter(entry => entry.isFile())).toEqual([])
 })

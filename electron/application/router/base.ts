@@ -2,7 +2,6 @@ import { ValidationError } from '@orpc/contract'
 import { type ImplementerInternalWithMiddlewares, implement, ORPCError, type Router } from '@orpc/server'
 import { contract } from '#shared/contract/index'
 import { isRefusal, Refusal, refusals } from '#shared/contract/refusals'
-import { asTrainee } from '#shared/training/trainee'
 import { mayCall, type RequiredRole, type Role } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
 import { ClusterFailure } from '../../cluster/etcd/model'
@@ -22,21 +21,31 @@ export type Base = ImplementerInternalWithMiddlewares<
 /** The implemented procedures of one domain. The type is named because the inferred type is too long for a declaration file. */
 export type Implemented<Domain extends keyof typeof contract> = Router<(typeof contract)[Domain], RouterPage>
 
-/** The base of every procedure: checks the page's role and turns failures into the contract's errors. */
-export function createBase(services: () => Services | undefined, log: Log): Base {
+/**
+ * The base of every procedure: checks the page's role and turns failures into the contract's errors.
+ * @param isOnlyReal whether a procedure is refused to a page that has joined a copy of the venue
+ */
+export function createBase(
+  services: () => Services | undefined,
+  log: Log,
+  isOnlyReal = (_path: readonly string[]) => true,
+): Base {
   return implement(contract)
     .$context<RouterPage>()
     .use(async ({ context, next, procedure, path }) => {
       const needs = procedure['~orpc'].meta.needs
       const whoAsks = () => {
         const { token, practice } = context.session
-        const real = token === undefined ? undefined : services()?.users.whoIs(token)
-        return real && practice ? asTrainee(real) : real
+        const venue = practice?.hasOwnUsers ? practice.services : services()
+        const who = token === undefined ? undefined : venue?.users.whoIs(token)
+        return who && practice ? practice.limit(who) : who
       }
       const user = whoAsks()
       const admits = (who: SessionUser | undefined) =>
         context.guest ? needs === 'audience' : mayCall(needs, who?.role)
       if (!admits(user)) throw toOrpc(denial(needs, context, user))
+      if (context.session.practice && isOnlyReal(path))
+        throw toOrpc(new Refusal('FORBIDDEN', { needs: 'admin' }))
       try {
         const answer = await next({ context: { user } })
         if (needs === 'anyone' || !isFeed(answer.output)) return answer

@@ -2,7 +2,7 @@ import type { Router } from '@orpc/server'
 import type { contract } from '#shared/contract/index'
 import { accessRoutes } from './access'
 import { audienceRoutes } from './audience'
-import { createBase } from './base'
+import { type Base, createBase } from './base'
 import type { RouterPage } from './page'
 import { withCapabilities } from './pass-on'
 import { rescueRoutes } from './rescue'
@@ -10,13 +10,15 @@ import { type RouterOptions, running } from './services'
 import { sessionRoutes } from './session'
 import { standstillRoutes } from './standstill'
 import { systemRoutes } from './system'
-import { trainingRoutes } from './training'
+import { reachesOutOfCopy, trainingRoutes } from './training'
 
-export type { Practice, StandstillService, Training } from './services'
+export type { Practice, StandstillService, TestOrigin, Training } from './services'
 
 /** The implementation of every procedure that a page can call. */
 export function createRouter(options: RouterOptions): AppRouter {
-  const base = createBase(options.services, options.log)
+  const base: Base = createBase(options.services, options.log, path =>
+    reachesOutOfCopy(path, Object.keys(own)),
+  )
   // These routes manage a page's connection, or must respond before the terminal has started.
   const own = {
     system: systemRoutes(base, options),

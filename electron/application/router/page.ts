@@ -4,7 +4,7 @@ import type { Practice } from './services'
 
 /** One page's connection. Procedures get shallow copies of this object, so they all share the same `session`. */
 export interface RouterPage extends PageContext {
-  /** `practice` is set when the page joins a training session, and is never cleared. */
+  /** `practice` is set when the page joins a training session or a test copy, and is never cleared. */
   readonly session: {
     token: string | undefined
     practice?: Practice

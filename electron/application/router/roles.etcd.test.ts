@@ -73,7 +73,7 @@ it('allows anonymous access only to the programme, till status, sign-in, the doo
     door: 'state scan find admit takeBack notice open close setPhones',
     system: 'welcome status stayOpen end',
     session: 'signIn resume standing setUp setUpDemo',
-    training: 'join leave',
+    training: 'testBackup join leave',
     access: 'state test save join forget findInviter startAgain',
     rescue: 'nodes backups startAgain beginAnew rebuild decrypt preview restore progress',
     standstill: 'topology sellHere lookAt unlock takeOver packs pack',
@@ -91,6 +91,7 @@ it.each([
   await expect(rescue?.preview(chosen)).rejects.toMatchObject({ code })
   await expect(rescue?.decrypt({ ...chosen, key: '' })).rejects.toMatchObject({ code })
   await expect(pages.get(who)?.standstill.takeOver()).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
+  await expect(pages.get(who)?.training.testBackup(chosen)).rejects.toMatchObject({ code })
   await expect(rescue?.restore(chosen)).rejects.toMatchObject({ code })
   await expect(rescue?.progress({ restoreId: 'none' })).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })

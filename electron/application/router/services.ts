@@ -1,7 +1,8 @@
 import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
-import type { PreparedTraining } from '#shared/training/contract'
+import type { BackupToTest, OpenedTest, PreparedTraining } from '#shared/training/contract'
 import type { TrainingSheet } from '#shared/training/sheet'
+import type { SessionUser } from '#shared/users/session-contract'
 import type { NodeAgent } from '../../cluster/node-agent'
 import type { ObservableState } from '../../data/replica'
 import type { Log } from '../../platform/logging/log'
@@ -11,18 +12,30 @@ import type { TillAccessService } from '../../services/tills/access'
 import type { StatusBoard } from '../../terminal/status'
 import type { OfflineServices, Services, TrainingServices } from '../capabilities'
 
-/** A throwaway terminal that runs on a copy of the venue. */
+/** A throwaway terminal that runs on a copy of the venue, for training or to test a backup. */
 export interface Practice {
   readonly status: StatusBoard
   readonly services: TrainingServices
-  sheetOf(username: string): ObservableState<TrainingSheet>
+  /** Whether users sign in with the copy's accounts. Otherwise, they keep their real sessions. */
+  readonly hasOwnUsers?: true
+  /** The user, with no higher role than the copy allows. */
+  limit(user: SessionUser): SessionUser
+  sheetOf?(username: string): ObservableState<TrainingSheet>
+}
+
+/** The running venue, if there is one, and the admin who asked for a test, if anyone could sign in. */
+export interface TestOrigin {
+  real: Services | undefined
+  admin: string | undefined
 }
 
 /** Starts and stops this till's `Practice`. A window is identified by the signal that aborts when its connection closes. */
 export interface Training {
   prepare(real: Services, username: string): Promise<PreparedTraining>
-  /** @returns undefined if the training session has ended */
-  join(trainingId: string, username: string, closed: AbortSignal): Practice | undefined
+  /** @throws Refusal `RESCUE_FAILED`, `NOT_FOUND` */
+  testBackup(backup: BackupToTest, origin: TestOrigin): Promise<OpenedTest>
+  /** @returns undefined if the copy has ended, or if it is for training and no real user is given */
+  join(trainingId: string, username: string | undefined, closed: AbortSignal): Practice | undefined
   leave(closed: AbortSignal): void
 }
 

@@ -1,20 +1,22 @@
 import { Refusal } from '#shared/contract/refusals'
-import { asTrainee } from '#shared/training/trainee'
 import type { SessionStatus } from '#shared/users/session-contract'
 import { statesOf } from '../../terminal/states'
 import { type Base, type Implemented, signedIn } from './base'
-import { type RouterOptions, running } from './services'
+import type { RouterPage } from './page'
+import { type Practice, type RouterOptions, running } from './services'
 
-/** A session always belongs to the real venue, but cannot change the venue's data while the page is in training mode. */
+const usersOf = ({ session: { practice } }: RouterPage, options: RouterOptions) =>
+  (practice?.hasOwnUsers ? practice.services : running(options)).users
+
+/** A session belongs to the real venue, even in training mode, unless the page has joined a backup's test copy. */
 export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'session'> =>
   base.session.router({
     signIn: base.session.signIn.handler(async ({ input, context }) => {
-      const session = await running(options).users.signIn(input.username, input.password)
+      const session = await usersOf(context, options).signIn(input.username, input.password)
       context.session.token = session.token
-      return session
+      return { ...session, user: context.session.practice?.limit(session.user) ?? session.user }
     }),
     takeOver: base.session.takeOver.handler(async ({ input, context }) => {
-      if (context.session.practice) throw new Refusal('FORBIDDEN', { needs: 'cashier' })
       const { users, pins } = running(options)
       await pins.check(signedIn(context), input.username, input.pin, 'takes-over')
       const session = await users.admit(input.username, 'cashier')
@@ -23,26 +25,25 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
       return session
     }),
     resume: base.session.resume.handler(({ input, context }) => {
-      const user = running(options).users.whoIs(input.token)
+      const user = usersOf(context, options).whoIs(input.token)
       if (!user) throw new Refusal('NOT_SIGNED_IN', {})
       context.session.token = input.token
-      return { token: input.token, user: context.session.practice ? asTrainee(user) : user }
+      return { token: input.token, user: context.session.practice?.limit(user) ?? user }
     }),
     signOut: base.session.signOut.handler(({ context }) => {
-      if (context.session.token) running(options).users.signOut(context.session.token)
+      if (context.session.token) usersOf(context, options).signOut(context.session.token)
       context.session.token = undefined
       return {}
     }),
     standing: base.session.standing.handler(({ context, signal }) => {
-      const { token = '' } = context.session
-      const told = running(options).users.standing(token)
+      const { token = '', practice } = context.session
+      const told = usersOf(context, options).standing(token)
       if (!told) throw new Refusal('NOT_SIGNED_IN', {})
       const standings = statesOf(told, signal)
-      return context.session.practice ? ofTrainee(standings) : standings
+      return practice ? limitedBy(practice, standings) : standings
     }),
     changePassword: base.session.changePassword.handler(async ({ input, context }) => {
-      const { token = '', practice } = context.session
-      if (practice) throw new Refusal('FORBIDDEN', { needs: 'cashier' })
+      const { token = '' } = context.session
       await running(options).users.changePassword(token, signedIn(context), input)
       return {}
     }),
@@ -59,8 +60,9 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
     setUpDemo: base.session.setUpDemo.handler(async () => ({ users: await running(options).setUpDemo() })),
   })
 
-async function* ofTrainee(
+async function* limitedBy(
+  { limit }: Practice,
   standings: AsyncIterable<SessionStatus>,
 ): AsyncGenerator<SessionStatus, void, void> {
-  for await (const now of standings) yield now.is === 'open' ? { ...now, user: asTrainee(now.user) } : now
+  for await (const now of standings) yield now.is === 'open' ? { ...now, user: limit(now.user) } : now
 }

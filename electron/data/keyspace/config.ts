@@ -293,8 +293,8 @@ export const config = {
     }),
     { secrets: [], training: 'none', comesBack: 'alone' },
   ),
-  /** Present only in the temporary training cluster, where all printed documents are marked and the cash drawer never opens. */
-  training: setting('training', z.looseObject({ copiedAt: instant }), {
+  /** Present only in training mode and in a backup's test copy, where all printed documents are marked and the cash drawer never opens. */
+  training: setting('training', z.looseObject({ copiedAt: instant, isBackup: z.boolean().optional() }), {
     secrets: [],
     training: 'none',
     comesBack: 'never',

@@ -51,6 +51,7 @@ type ReportDependencies = {
 
 /** The reporting copy runs in a separate process, so that it never blocks the counter. */
 export const reportsCapability = capability({
+  alsoIn: ['test-copy'],
   start(terminal: Terminal & ReportDependencies) {
     const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal
     const warehouse = running.add(

@@ -61,21 +61,9 @@ export async function copyOfVenue(
     ),
     ...copied('of-its-events').map(ofEach),
   ])
-  const now = instantOf(clock)
-  const printer = replica.state.terminals.get(terminalId)?.printer
-  const till = terminal.encode({
-    terminalId: trainingTill,
-    name: trainingTill,
-    enrolledAt: now,
-    folder: '',
-    cardDevice: 'simulated',
-    // A network printer queues jobs from several tills. A directly attached one would interleave their bytes.
-    ...(printer?.address.kind === 'network' && { printer }),
-  })
   return [
-    { key: config.training.key(), value: config.training.encode({ copiedAt: now }) },
+    ...keysOfCopy({ copiedAt: instantOf(clock) }, { replica, terminalId }),
     { key: config.level.key(), value: config.level.encode({ level: releaseFormatVersion }) },
-    { key: terminal.key(trainingTill), value: till },
     ...asTheyAre.flat().map(({ key, value }) => ({ key, value })),
     // Moves and cancellations are completed by the real tills, and the copy has no orders for them to act on.
     ...performances.map(({ move: _move, cancellation: _cancellation, ...event }) => ({
@@ -86,6 +74,27 @@ export async function copyOfVenue(
       const taken = claim.decode(value)
       return taken.ok && taken.value.state !== 'hold' ? { key, value: nameless(taken.value) } : []
     }),
+  ]
+}
+
+/** The keys that mark a cluster as a copy, and the copy's till. That till has no card terminal, but may use `real`'s printer. */
+export function keysOfCopy(
+  mark: { copiedAt: string; isBackup?: true },
+  real: Uses<'replica' | 'terminalId'> | undefined,
+): BulkEntry[] {
+  const printer = real?.replica.state.terminals.get(real.terminalId)?.printer
+  const till = terminal.encode({
+    terminalId: trainingTill,
+    name: trainingTill,
+    enrolledAt: mark.copiedAt,
+    folder: '',
+    cardDevice: 'simulated',
+    // A network printer queues jobs from several tills. A directly attached one would interleave their bytes.
+    ...(printer?.address.kind === 'network' && { printer }),
+  })
+  return [
+    { key: config.training.key(), value: config.training.encode(mark) },
+    { key: terminal.key(trainingTill), value: till },
   ]
 }
 

@@ -36,7 +36,7 @@ export interface UserService
    * Opens a session for a user with this role. The caller must already have checked the password or PIN.
    * @throws Refusal `SIGN_IN_FAILED`
    */
-  admit(username: string, role?: 'customer' | 'cashier'): Promise<{ token: string; user: SessionUser }>
+  admit(username: string, role?: Role): Promise<{ token: string; user: SessionUser }>
   list(): UserSummary[]
   /** Checks the signed-in user's password again. @throws Refusal `PASSWORD_WRONG`, `SIGN_IN_PAUSED` */
   confirm(user: SessionUser, password: string): Promise<void>

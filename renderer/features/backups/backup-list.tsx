@@ -6,26 +6,30 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
 import { dayAndTime } from '../../ui/dates'
+import { FailureCallout } from '../../ui/failure-callout'
 import { Table } from '../../ui/table'
 import { count } from '../../ui/text'
 import { backupsText } from '../../ui/text/later'
 import { useNow } from '../../ui/use-now'
+import { lastTested, useBackupTest } from './use-backup-test'
 
 const text = backupsText.list
 
-interface BackupListProps extends Pick<BackupsState, 'backups' | 'ownerId' | 'task'> {
+interface BackupListProps extends Pick<BackupsState, 'folder' | 'backups' | 'ownerId' | 'task'> {
   /** Absent if backups cannot be restored from here. */
   onRestore: ((backup: Backup) => void) | undefined
 }
 
 /** The backups in this till's folder, each with the result of its check. */
-export function BackupList({ backups, ownerId, task, onRestore }: BackupListProps) {
+export function BackupList({ folder, backups, ownerId, task, onRestore }: BackupListProps) {
   const timeZone = useTimeZone()
   const now = useNow(60_000)
   const nameOf = useComputerName()
+  const test = useBackupTest()
   const taken = ({ takenAt }: Backup) => dayAndTime(takenAt, now, timeZone)
   return (
     <Card title={text.title} className="min-h-27 overflow-hidden">
+      <FailureCallout state={test.state} />
       <Table<Backup>
         caption={text.caption}
         rows={backups}
@@ -56,6 +60,25 @@ export function BackupList({ backups, ownerId, task, onRestore }: BackupListProp
             cell: ({ found }) => (found ? count(found.orders) : '–'),
           },
           { id: 'state', title: text.state, cell: ({ found }) => <Found found={found} /> },
+          {
+            id: 'test',
+            title: '',
+            align: 'end',
+            cell: backup => (
+              <Button
+                size="small"
+                kind="quiet"
+                className="-mx-4 -my-1"
+                autoFocus={backup.name === lastTested()}
+                busy={test.busy && backup.name === lastTested()}
+                disabled={test.busy && backup.name !== lastTested()}
+                aria-label={text.testOf(taken(backup))}
+                onClick={() => void test.run({ folder, name: backup.name })}
+              >
+                {text.test}
+              </Button>
+            ),
+          },
           {
             id: 'restore',
             title: '',

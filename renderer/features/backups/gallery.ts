@@ -26,6 +26,17 @@ const invitation = {
   until: new Date(Date.parse(recordedAt) + invitationOpenMs).toISOString(),
 }
 
+/** A window that has joined a backup's test copy. */
+const inTestCopy = (token: string) => ({
+  path: '/orders',
+  remembers: {
+    'ticketcd.training': 'copy',
+    'ticketcd.training-test': JSON.stringify({ takenAt: recordedAt, from: '#/' }),
+    'ticketcd.training-session': token,
+  },
+  answers: { 'training.join': {} },
+})
+
 export const states: Record<string, GalleryState> = {
   ...toDecideStates,
   'rescue/failing': {
@@ -53,6 +64,16 @@ export const states: Record<string, GalleryState> = {
   },
   'awaited/old-computers': { ...awaiting(true), shows: ({ backupsText }) => backupsText.awaited.old.warning },
   'awaited/code': { ...awaiting(true, { invitation }), shows: ({ tillsText }) => tillsText.invite.how },
+  'backups/test-copy': {
+    ...inTestCopy('gallery'),
+    role: 'manager',
+    shows: ({ trainingText }) => trainingText.backup.leave,
+  },
+  'backups/test-copy-sign-in': {
+    ...inTestCopy(''),
+    role: 'nobody',
+    shows: ({ trainingText }) => trainingText.backup.leave,
+  },
   'backups/failing': {
     path: '/cluster/backups',
     change: ({ answers }) =>

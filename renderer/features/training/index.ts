@@ -1,6 +1,6 @@
 import { GraduationCap } from 'lucide-react'
 import type { Feature } from '../../declared/feature'
-import { trainingId } from '../../transport/training-memory'
+import { testCopy, trainingId } from '../../transport/training-memory'
 import { loadedLater } from '../../ui/loaded-later'
 import { toggleOverlay } from '../../ui/overlay'
 import { appText } from '../../ui/text'
@@ -11,7 +11,7 @@ export const feature: Feature = {
       slot: 'counter-list',
       place: 10,
       needs: 'cashier',
-      useIsShown: () => Boolean(trainingId),
+      useIsShown: () => Boolean(trainingId) && !testCopy,
       Component: loadedLater('ExercisePanel', () => import('./exercise-panel')),
     },
   ],

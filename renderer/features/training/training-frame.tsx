@@ -1,33 +1,45 @@
-import { GraduationCap } from 'lucide-react'
+import { FlaskConical, GraduationCap } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { useSession } from '../../stores/session'
+import { useTimeZone } from '../../stores/terminal'
 import { leaveTraining, useTraining } from '../../stores/training'
+import { testCopy } from '../../transport/training-memory'
 import { Button } from '../../ui/button'
+import { fullMoment } from '../../ui/dates'
 import { Kbd } from '../../ui/kbd'
 import { PlainPage } from '../../ui/plain-page'
-import { trainingText as text } from '../../ui/text/later'
+import { trainingText } from '../../ui/text/later'
 import { usePageKeys } from '../../ui/use-page-keys'
 
-/** In training mode, marks the window title and everything that the page shows or prints. */
+const text = testCopy ? trainingText.backup : trainingText
+const Icon = testCopy ? FlaskConical : GraduationCap
+
+/** In training mode and in a backup's test copy, marks the window title and everything that the page shows or prints. */
 export function TrainingFrame({ children }: { children: ReactNode }) {
   const isOver = useTraining(state => state.isOver)
   const isSignedOut = useSession(state => state.status === 'signed-out')
+  const timeZone = useTimeZone()
+  /** Only a test copy has its own sign-in screen. */
+  const hasLeft = isSignedOut && !testCopy
+  const describe = trainingText.backup[isSignedOut ? 'signIn' : 'of']
   usePageKeys({ 'Alt+Q': leaveTraining })
   useEffect(() => {
     document.title = text.mark
   }, [])
   useEffect(() => {
-    if (isSignedOut) void leaveTraining()
-  }, [isSignedOut])
+    if (hasLeft) void leaveTraining()
+  }, [hasLeft])
   return (
     <div className="flex h-full flex-col print:block print:h-auto">
       <section
         aria-label={text.name}
         className="flex h-7 shrink-0 items-center gap-2.5 bg-training px-4 text-on-training print:hidden"
       >
-        <GraduationCap size={17} aria-hidden className="shrink-0" />
+        <Icon size={17} aria-hidden className="shrink-0" />
         <strong className="text-panel uppercase tracking-widest">{text.name}</strong>
-        <span className="grow truncate">{text.nothingIsReal}</span>
+        <span className="grow truncate">
+          {testCopy ? describe(fullMoment(testCopy.takenAt, timeZone)) : trainingText.nothingIsReal}
+        </span>
         <button
           type="button"
           aria-keyshortcuts="Alt+Q"
@@ -38,7 +50,7 @@ export function TrainingFrame({ children }: { children: ReactNode }) {
           <Kbd onFill>Alt Q</Kbd>
         </button>
       </section>
-      <div className="min-h-0 grow">{isOver ? <Over /> : !isSignedOut && children}</div>
+      <div className="min-h-0 grow">{isOver ? <Over /> : !hasLeft && children}</div>
       <div className="pointer-events-none fixed inset-0 z-50 grid place-items-center border-3 border-training">
         <p className="-rotate-30 hidden text-change text-training/30 print:block">{text.mark}</p>
       </div>

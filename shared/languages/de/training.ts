@@ -24,6 +24,18 @@ export const trainingText: Catalogue['trainingText'] = {
     body: 'Ihre Kopie wurde gelöscht, weil die Kasse neu gestartet wurde oder dieses Fenster über eine Minute getrennt war.',
     sell: 'Wirklich verkaufen',
   },
+  backup: {
+    name: 'Testkopie',
+    mark: 'TESTKOPIE – UNGÜLTIG',
+    of: taken => `Sicherung vom ${taken}. Hier wird nichts versendet oder aufbewahrt.`,
+    signIn: taken => `Sicherung vom ${taken}. Melden Sie sich mit einem Konto daraus an.`,
+    leave: 'Test beenden',
+    over: {
+      title: 'Dieser Test ist beendet',
+      body: 'Die Testkopie wurde gelöscht, weil die Kasse neu gestartet wurde oder dieses Fenster über eine Minute getrennt war.',
+      sell: 'Test beenden',
+    },
+  },
   panel: 'Aufgaben',
   row: (title, isDone) => `${title}: ${isDone ? 'erledigt' : 'offen'}`,
   next: 'Weiter',

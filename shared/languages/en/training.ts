@@ -23,6 +23,19 @@ export const trainingText = {
     body: 'The training data was deleted because the till restarted or this window was disconnected for over a minute.',
     sell: 'Return to live sales',
   },
+  /** Replaces the text above in a backup's test copy. */
+  backup: {
+    name: 'Test copy',
+    mark: 'TEST COPY – NOT VALID',
+    of: (taken: string) => `Backup from ${taken}. Nothing here is sent or kept.`,
+    signIn: (taken: string) => `Backup from ${taken}. Sign in with an account from this backup.`,
+    leave: 'End test',
+    over: {
+      title: 'This test has ended',
+      body: 'The test copy was deleted because the till restarted or this window was disconnected for over a minute.',
+      sell: 'End test',
+    },
+  },
   panel: 'Exercises',
   row: (title: string, isDone: boolean) => `${title}: ${isDone ? 'done' : 'to do'}`,
   next: 'Next',

@@ -1,12 +1,10 @@
 import { newId } from '#shared/base/ids'
 import { exercisesFor } from '#shared/training/exercises'
-import { practicePin } from '#shared/training/trainee'
-import { keptIn } from '../../../cluster/data-folder'
+import { asTrainee, practicePin } from '#shared/training/trainee'
 import { writeAll } from '../../../cluster/etcd/bulk'
-import { watchHealth } from '../../../cluster/etcd/health'
 import { defaultNamespace as namespace } from '../../../data/keyspace'
 import { mkdir } from '../../../platform/os/file-system'
-import { copyOfVenue, offeredIn, performancesToCopy, trainingTill } from '../../../services/training/copy'
+import { copyOfVenue, offeredIn, performancesToCopy } from '../../../services/training/copy'
 import { keepSheets } from '../../../services/training/sheets'
 import { admitTrainee } from '../../../services/training/staff'
 import { hashPassword } from '../../../services/users/passwords'
@@ -14,17 +12,14 @@ import { Running } from '../../../terminal/running'
 import { startCapabilities } from '../../../terminal/start'
 import { createStatusBoard } from '../../../terminal/status'
 import { floors, type Services } from '../../capabilities'
-import type { Practice } from '../../router'
 import { findCluster, loadClient } from '../find-cluster'
-import { joinCluster } from '../join-cluster'
-import { openAccess } from '../open-access'
 import type { AppOptions } from '../options'
+import { joinCopy } from './join-copy'
+import type { OpenCopy } from './keep-copy'
 
-export interface OpenPractice extends Practice {
-  readonly id: string
+export interface OpenPractice extends OpenCopy {
   /** Adds a real staff member to the copy. */
   admit(username: string): Promise<void>
-  close(): Promise<void>
 }
 
 /**
@@ -52,21 +47,15 @@ export async function startPractice(
     const { connect } = await loadClient()
     const connection = running.add(connect({ endpoints: cluster.endpoints, namespace, seed: dataDir, log }))
     await writeAll({ connection, entries, signal })
-    await keptIn(dataDir).terminalId.write(trainingTill)
-    await keptIn(dataDir).lastVersion.write(version)
-
-    const access = running.add(openAccess(own, () => undefined))
-    const terminal = await joinCluster({ ...own, cluster, status, access, signal }, running)
-    const { replica, terminalId } = terminal
+    const terminal = await joinCopy({ ...own, cluster, status, signal }, running)
     const services = await startCapabilities(floors, 'training', terminal)
-    const health = running.add(watchHealth({ connection: terminal.connection, nameOf: cluster.nameOf }))
-    status.attach({ health, replica, terminalId })
     const pinHash = await hashPassword(practicePin)
     return {
       id: newId(),
       status,
       services,
-      sheetOf: keepSheets(exercisesFor(offeredIn(replica.state, clock.now())), services),
+      limit: asTrainee,
+      sheetOf: keepSheets(exercisesFor(offeredIn(terminal.replica.state, clock.now())), services),
       admit: trainee => admitTrainee(terminal, real.replica.state.staff, { trainee, pinHash }),
       close: () => running.close(),
     }

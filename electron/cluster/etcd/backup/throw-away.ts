@@ -18,6 +18,8 @@ export interface ThrowAwayOptions {
   namespace: string
   /** The credentials of `root`, if the cluster has users. */
   credentials?: Credentials | undefined
+  /** Where the node keeps its data. The folder is deleted afterwards. Default: a temporary folder. */
+  folder?: string
   log: Log
 }
 
@@ -58,12 +60,12 @@ async function enter(copy: ConnectOptions, credentials: Credentials | undefined)
  * @throws LocalClusterFailure, ClusterFailure, BackupFailure, and whatever `fill` and `work` throw
  */
 export async function withThrowAway<T>(
-  { binary, namespace, credentials, log }: ThrowAwayOptions,
+  { binary, namespace, credentials, folder, log }: ThrowAwayOptions,
   fill: (cluster: ClusterFile, folder: string) => Promise<void>,
   work: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   await removeLeftCopies()
-  const dataDir = await temporaryFolder()
+  const dataDir = folder ?? (await temporaryFolder())
   try {
     await fill(await readOrDrawCluster(dataDir, 1), join(dataDir, 'etcd'))
     const cluster = await startLocalCluster({ dataDir, nodes: 1, binary, log })

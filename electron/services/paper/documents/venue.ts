@@ -20,7 +20,7 @@ export interface DocumentVenue {
   accent: string
   /** A footer for every document. */
   note?: string | undefined
-  /** In training mode, the text that marks every document as not valid. */
+  /** In training mode and in a test copy, the text that marks every document as not valid. */
   mark?: string | undefined
   /** The location of each event, keyed by event id. Used on a reservation slip, which the customer gets instead of tickets. */
   locations?: ReadonlyMap<string, string>
@@ -43,6 +43,8 @@ export function paperVenue(state: ReplicaState, venueId?: string): DocumentVenue
   const address = venue && venueAddress(venue)
   const languages = chosen?.languages ?? allEnglish
   const language = languageFor('books', languages)
+  const copy = settingOf(state, 'training')
+  const { trainingText } = catalogues[language]
   return {
     language,
     languages,
@@ -53,7 +55,7 @@ export function paperVenue(state: ReplicaState, venueId?: string): DocumentVenue
     timeZone: venue?.timeZone ?? 'UTC',
     accent: chosen?.accent ?? defaultAccent,
     ...(chosen?.paperNote && { note: chosen.paperNote }),
-    ...(settingOf(state, 'training') && { mark: catalogues[language].trainingText.mark }),
+    ...(copy && { mark: (copy.isBackup ? trainingText.backup : trainingText).mark }),
   }
 }
 
@@ -71,5 +73,5 @@ export function locationsOf(state: ReplicaState, lines: readonly { eventId: stri
 /** The lines under the venue's name on a letterhead. */
 export function letterheadOf(state: ReplicaState): string[] {
   const venue = paperVenue(state)
-  return [...(venue.address ? [venue.address] : []), ...issuerOf(venue)]
+  return [...[venue.mark, venue.address].flatMap(line => line || []), ...issuerOf(venue)]
 }

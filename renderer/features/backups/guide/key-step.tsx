@@ -7,6 +7,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { backupsText, restoreText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import { useBackupTest } from '../use-backup-test'
 import { Frame } from './frame'
 
 const text = backupsText.stick
@@ -15,6 +16,7 @@ const text = backupsText.stick
 export function KeyStep({ folder, name }: { folder: string; name: string }) {
   const [key, setKey] = useState('')
   const open = useAction(async () => setRestoreGuide(await terminal.rescue.decrypt({ folder, name, key })))
+  const test = useBackupTest()
   function submit(event: FormEvent) {
     event.preventDefault()
     void open.run()
@@ -32,9 +34,13 @@ export function KeyStep({ folder, name }: { folder: string; name: string }) {
             onValue={setKey}
           />
           <FailureCallout state={open.state} />
+          <FailureCallout state={test.state} />
           <div className="flex gap-2">
             <Button type="submit" kind="primary" busy={open.busy}>
               {text.open}
+            </Button>
+            <Button busy={test.busy} onClick={() => void test.run({ folder, name, key })}>
+              {backupsText.list.testThis}
             </Button>
             <Button onClick={() => setRestoreGuide({ folder })}>{restoreText.another}</Button>
           </div>

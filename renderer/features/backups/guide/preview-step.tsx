@@ -9,9 +9,10 @@ import { Card } from '../../../ui/card'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Spinner } from '../../../ui/spinner'
-import { restoreText } from '../../../ui/text/later'
+import { backupsText, restoreText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
+import { useBackupTest } from '../use-backup-test'
 import { Frame } from './frame'
 import { LacksCard } from './lacks-card'
 import { useWhen } from './use-when'
@@ -26,6 +27,7 @@ interface BackupToPreview {
 export function PreviewStep(chosen: BackupToPreview) {
   const { state, answer } = useRead(() => terminal.rescue.preview(chosen))
   const when = useWhen()
+  const test = useBackupTest()
   return (
     <Frame stage="preview">
       <div className="flex items-center justify-between gap-4">
@@ -37,11 +39,17 @@ export function PreviewStep(chosen: BackupToPreview) {
             </>
           )}
         </p>
+        {answer && (
+          <Button className="ml-auto shrink-0" busy={test.busy} onClick={() => void test.run(chosen)}>
+            {backupsText.list.testThis}
+          </Button>
+        )}
         <Button kind="quiet" className="shrink-0" onClick={() => setRestoreGuide({ folder: chosen.folder })}>
           {restoreText.another}
         </Button>
       </div>
       <FailureCallout state={state} />
+      <FailureCallout state={test.state} />
       {answer?.replaces && (
         <Callout tone="danger" title={text.foreign(answer.houseName)}>
           {text.foreignMore(answer.replaces.houseName)}

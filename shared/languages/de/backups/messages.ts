@@ -31,6 +31,8 @@ export const backup: Catalogue['messages']['backup'] = {
     `Das Laufwerk mit ${path} wurde getrennt oder ist defekt. Schließen Sie es erneut an, oder nehmen Sie ein anderes.`,
   wrongKey: () => 'Dieser Schlüssel öffnet die Sicherung nicht. Prüfen Sie seine dreißig Ziffern.',
   tooSlow: path => `${path} lässt sich nicht rechtzeitig lesen.`,
+  noUsers: 'Diese Sicherung enthält keine Benutzer. Wählen Sie eine andere Sicherung.',
+  testIsOpen: 'In einem anderen Fenster wird schon eine Sicherung getestet. Beenden Sie zuerst diesen Test.',
   allNodesDamaged:
     'Die Daten jedes Knotens auf diesem Computer sind beschädigt. Spielen Sie eine Sicherung ein.',
 }

@@ -11,7 +11,7 @@ export const restoreText: Catalogue['restoreText'] = {
   choose: {
     title: 'Welche Sicherung?',
     about:
-      'Meist ist die neueste die richtige, auch wenn sie noch nicht geprüft ist. Die Auswahl prüft sie und ändert nichts.',
+      'Meist ist die neueste die richtige, auch wenn sie noch nicht geprüft ist. Die Auswahl prüft sie und ändert nichts. Danach können Sie sie testen oder einspielen.',
     path: 'Ordner oder Datei',
     hint: 'Liegt die Sicherung auf einem anderen Laufwerk oder einem USB-Stick, geben Sie den vollständigen Pfad ein.',
     look: 'Anzeigen',

@@ -5,7 +5,7 @@ export const firstStartText: Catalogue['firstStartText'] = {
   title: 'Willkommen an Ihrer neuen Kasse',
   intro:
     'Richten Sie Ihr Haus ein, treten Sie laufenden Kassen bei, oder probieren Sie erst das Beispielhaus aus.',
-  replacing: 'Ersetzt dieser Computer einen ausgefallenen?',
+  replacing: 'Computer ersetzen oder Sicherung testen?',
   barred: countries => `In ${listOf(countries)} darf diese Kasse nicht eingesetzt werden.`,
   barredWhy:
     'Dort muss ein Gerät oder das Programm zertifiziert sein. Fragen Sie anderswo Ihre Steuerberatung.',

@@ -29,5 +29,7 @@ export const backup = {
     `The drive containing ${path} was disconnected or is faulty. Reconnect it or use another drive.`,
   wrongKey: () => 'This key does not match the backup. Check all 30 digits.',
   tooSlow: (path: string) => `Reading ${path} timed out.`,
+  noUsers: 'This backup contains no users, so no one could sign in. Choose another backup.',
+  testIsOpen: 'A backup is already being tested in another window. End that test first.',
   allNodesDamaged: 'Every node on this computer has corrupt data. Restore a backup instead.',
 }

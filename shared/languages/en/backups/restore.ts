@@ -13,7 +13,7 @@ export const restoreText = {
   choose: {
     title: 'Choose a backup',
     about:
-      'The latest backup is usually the best choice, even if it has not been verified yet. Choosing a backup checks it without changing anything.',
+      'The latest backup is usually the best choice, even if it has not been verified yet. Choosing a backup checks it without changing anything. You can then test it or restore it.',
     path: 'Folder or file',
     hint: 'If the backup is on another disk or a USB drive, enter its full path.',
     look: 'Show',

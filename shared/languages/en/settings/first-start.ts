@@ -3,7 +3,7 @@ import { counted, listOf } from '../format'
 export const firstStartText = {
   title: 'Welcome to your new box office',
   intro: 'Set up your own venue, join existing tills, or try the demo first.',
-  replacing: 'Is this computer replacing a lost one?',
+  replacing: 'Replacing a lost computer, or testing a backup?',
 
   barred: (countries: readonly string[]) =>
     `This till may not be used in these countries: ${listOf(countries)}.`,

@@ -288,9 +288,10 @@ test('a difference refunded by two methods shows each amount', inSoak, async ({ 
   const { exchange } = await beginExchange(counter, await counter.orderNumber())
   await counter.openEvent('Night Freight')
   await press('F2', 'Enter')
+  // The latest payment is refunded first.
   await expect(exchange.done(1).getByRole('listitem')).toHaveText([
-    'Refund €5.00 in cash',
-    '€25.00 is refunded to the gift card',
+    'Refund €13.00 in cash',
+    '€17.00 is refunded to the gift card',
   ])
   await counter.page.close()
 })

@@ -1,6 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
 import { type KeptLease, keepLease } from '../cluster/etcd/lease'
-import { ClusterFailure, needsMending } from '../cluster/etcd/model'
+import { ClusterFailure, type Connection, needsMending } from '../cluster/etcd/model'
 import { put, unchanged } from '../cluster/etcd/txn'
 import { keyspace, releaseFormatVersion } from '../data/keyspace'
 import { instantOf } from '../platform/clock'
@@ -14,6 +15,19 @@ const leaseTtlSeconds = 15
 const beatEveryMs = 2_000
 /** Retry sooner after an unconfirmed heartbeat, because the heartbeat determines whether the till can sell. */
 const beatAgainMs = 500
+
+/**
+ * Whether a till is running. A presence key alone does not prove it, because a backup or a crash leaves one behind, so
+ * this waits until the key is rewritten or expires. A key that outlasts its lease is being kept alive.
+ */
+export async function isRunning(connection: Connection, terminalId: string): Promise<boolean> {
+  const read = async () => (await connection.get(keyspace.presence.key(terminalId)))?.modRevision
+  const first = await read()
+  const giveUpAt = performance.now() + 2 * leaseTtlSeconds * 1_000
+  for (let now = first; now !== undefined; now = await pause(beatAgainMs).then(read))
+    if (now !== first || performance.now() > giveUpAt) return true
+  return false
+}
 
 /** The result of the last heartbeat. */
 export type Beat =

@@ -73,7 +73,8 @@ export async function joinCluster(
       .catch(() => {})
   const replica = running.add(createReplica({ connection, log, now: () => clock.now() }))
 
-  const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options))
+  const elsewhere = computers().flatMap(({ isThis, till }) => (isThis ? [] : till))
+  const ownDir = await patience.untilReached(() => chooseOwnDir(connection, options, elsewhere))
   await mkdir(ownDir, { recursive: true, mode: 0o700 })
   const { terminalId: id, lastLife } = keptIn(ownDir)
   const folder = `${hostname()}:${ownDir}`

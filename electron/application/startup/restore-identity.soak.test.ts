@@ -11,12 +11,13 @@ import { connect } from '../../cluster/etcd/connection'
 import type { Connection } from '../../cluster/etcd/model'
 import { put, remove } from '../../cluster/etcd/txn'
 import { keyspace, defaultNamespace as namespace, restoreEpochKey } from '../../data/keyspace'
+import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import { answerOf } from '../../tools/testing/cli'
 import { closeWith, openShift } from '../../tools/testing/drawer-venue'
 import { type LaunchedApp, launchApp } from '../../tools/testing/launched-app'
 import { quietLog as log } from '../../tools/testing/log'
-import { sellSeat, step } from '../../tools/testing/restored-trade'
-import { untilRecovered } from '../../tools/testing/restoring-venue'
+import { sellSeat, shopOrder, step } from '../../tools/testing/restored-trade'
+import { missingAt, untilRecovered } from '../../tools/testing/restoring-venue'
 import { openSmallVenue } from '../../tools/testing/venue'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -84,9 +85,10 @@ async function restore(till: LaunchedApp, chosen: { folder: string; name: string
   await signIn(till)
 }
 
-/** A computer that starts as T01 with its own empty venue, and then accepts an invitation. */
+/** A computer that starts as T01 with its own venue, empty unless it has run before, and then accepts an invitation. */
 async function invited(first: LaunchedApp, name: string) {
   const alone = await start(name)
+  if (!(await alone.page.system.welcome()).empty) await signIn(alone)
   await first.page.invitations.invite({ address: '127.0.0.2' })
   for await (const { invitation } of await first.page.invitations.state())
     if (invitation && (await alone.page.access.join({ code: invitation.code }))) break
@@ -185,6 +187,28 @@ it('becomes a new till on a new computer, even with the name and path of the dea
   expect(await sellSeat(till, 2)).toMatchObject({ number: 'T11-000001' })
   await till.page.session.signOut()
   await expect(rescue.restore(backup)).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' })
+})
+
+it('stays T01, with its later sales and its API, when it founded the venue and rejoins it on a new computer', async () => {
+  const founder = await startVenue('Odeon')
+  const key = await makeKey(founder.page, 'sell')
+  const shop = programAt(await serveApi(founder.page), key)
+  expect((await shop('POST /orders', shopOrder)).body).toMatchObject({ number: 'T02-000001' })
+  const backup = await backUp(founder, 'house.db')
+  await sellSeat(founder, 1)
+  await shop('POST /orders', shopOrder)
+  await stop(founder)
+
+  const successor = await start('new')
+  await restore(successor, backup, { cameBack: 0, awaited: ['T01'] })
+  const rejoined = await invited(successor, 'Odeon')
+  await welcomes(rejoined, { terminalId: 'T01' })
+  await expect.poll(() => missingAt(successor), untilRecovered).toMatchObject({ sales: [], tills: [] })
+  await expect(sellSeat(successor, 1)).rejects.toMatchObject({ code: 'SEAT_TAKEN' })
+  expect(await sellSeat(rejoined, 2)).toMatchObject({ number: 'T01-000002' })
+  const ordered = await programAt(await serveApi(rejoined.page), key)('POST /orders', shopOrder)
+  expect(ordered.body).toMatchObject({ number: 'T02-000003' })
+  expect(await audited(successor)).toMatchObject({ orders: 5, violations: [] })
 })
 
 it('identifies a different venue, writes none of this venue’s data to it, and can switch back', async () => {

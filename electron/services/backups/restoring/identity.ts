@@ -5,6 +5,7 @@ import { clusterFolder, keptIn, lastTillFolder } from '../../../cluster/data-fol
 import type { Connection } from '../../../cluster/etcd/model'
 import { type Replica, restoreEpochIn } from '../../../data/replica'
 import type { Log } from '../../../platform/logging/log'
+import { isRunning } from '../../../terminal/presence'
 import { createSigner } from '../../codes'
 import { doneIn, journalName } from '../../selling'
 import { openChangeJournal } from '../changes/journal'
@@ -34,10 +35,7 @@ export async function belongsTo(
   const terminalId = await kept.terminalId.read()
   if (terminalId === undefined) return undefined
   const record = venue.tills.find(till => till.terminalId === terminalId)
-  const ownKey = await kept.ticketKey
-    .read()
-    .then(key => key && createSigner(terminalId, key).publicKey)
-    .catch(() => undefined)
+  const ownKey = await publicKeyIn(ownDir, terminalId)
   if (record?.ticketKeys?.some(({ publicKey }) => publicKey === ownKey)) return true
 
   // The till, or its key, may be newer than the backup.
@@ -50,6 +48,12 @@ export async function belongsTo(
   if (seen && venue.tills.some(({ comparedWith }) => comparedWith === seen)) return true
   return ownKey && record?.ticketKeys ? false : undefined
 }
+
+const publicKeyIn = (ownDir: string, terminalId: string) =>
+  keptIn(ownDir)
+    .ticketKey.read()
+    .then(key => key && createSigner(terminalId, key).publicKey)
+    .catch(() => undefined)
 
 async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefined> {
   for await (const { houseId } of openChangeJournal(ownDir, 'till', log).lastLines()) return houseId
@@ -67,35 +71,72 @@ async function hasSoldFor({ eventIds, houseId = '' }: VenueIdentity, ownDir: str
   return false
 }
 
+/** The subfolders that may hold a till, the most recently started first. The id of a start begins with its time. */
+async function tillFoldersIn(dataDir: string): Promise<string[]> {
+  const names = await readdir(join(dataDir, 'clusters')).catch(() => [])
+  const folders = await Promise.all(
+    ['', ...names.map(name => `clusters/${name}`)].map(async folder => ({
+      folder,
+      life: (await keptIn(join(dataDir, folder)).lastLife.read()) ?? '',
+    })),
+  )
+  return folders.sort((a, b) => b.life.localeCompare(a.life)).map(({ folder }) => folder)
+}
+
 /**
- * The subfolder of this computer's till for a venue, or undefined if a new till is needed. When this computer joins
- * another, the till that uses its own nodes is ignored, because this computer might be a clone of the other.
+ * The subfolder of this computer's till for a venue, or undefined if a new till is needed.
+ * @param isTaken whether another computer uses the number of the till in a folder
  * @throws DataFolderFailure if the last-used identity is unreadable
  */
-export async function tillFolderFor(venue: VenueIdentity, { dataDir, folder = '', log }: IdentityFolders) {
+export async function tillFolderFor(
+  venue: VenueIdentity,
+  { dataDir, folder = '', log }: IdentityFolders,
+  isTaken?: (ownDir: string) => Promise<boolean>,
+) {
   const last = await lastTillFolder(dataDir, folder)
   const belongs = await belongsTo(venue, join(dataDir, last), log)
   if (belongs) return last
-  const names = await readdir(join(dataDir, 'clusters')).catch(() => [])
-  for (const other of [folder, ...names.map(name => `clusters/${name}`)])
-    if (other !== last && (await belongsTo(venue, join(dataDir, other), log).catch(() => false))) return other
+  for (const other of await tillFoldersIn(dataDir)) {
+    const ownDir = join(dataDir, other)
+    if (other === last || !(await belongsTo(venue, ownDir, log).catch(() => false))) continue
+    if (!(await isTaken?.(ownDir))) return other
+  }
   return belongs === false ? undefined : last
 }
 
-/** Chooses where the till keeps its files for this cluster's venue, and records the choice for commands. @returns the path */
-export async function chooseOwnDir(connection: Connection, folders: IdentityFolders): Promise<string> {
+/**
+ * Chooses where the till keeps its files for this cluster's venue, and records the choice for commands. A computer that
+ * rejoins its venue continues as the till that it was, unless another computer has that number, as the original of a
+ * clone does.
+ * @param elsewhere the tills of the other computers in the roster, whether or not they are running
+ * @returns the path
+ */
+export async function chooseOwnDir(
+  connection: Connection,
+  folders: IdentityFolders,
+  elsewhere: readonly (string | undefined)[] = [],
+): Promise<string> {
   const { dataDir, folder = '', log } = folders
   const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
+  async function isTaken(ownDir: string): Promise<boolean> {
+    const terminalId = (await keptIn(ownDir).terminalId.read()) ?? ''
+    const { comparedWith, ticketKeys } = marks.tills.find(till => till.terminalId === terminalId) ?? {}
+    const ownKey = await publicKeyIn(ownDir, terminalId)
+    // Two clusters of one venue can give the same number to different tills.
+    const isAnother = comparedWith === clusterId && ticketKeys?.every(({ publicKey }) => publicKey !== ownKey)
+    return isAnother || elsewhere.includes(terminalId) || isRunning(connection, terminalId)
+  }
   const last = await lastTillFolder(dataDir, folder)
+  // Without a subfolder, this computer has not joined another.
   const chosen =
-    (await tillFolderFor({ ...marks, clusterId }, folders)) ??
+    (await tillFolderFor({ ...marks, clusterId }, folders, folder ? isTaken : undefined)) ??
     clusterFolder(clusterId, connection.namespace, last)
   if (chosen !== last) {
     const { tillFolders } = keptIn(dataDir)
     await tillFolders.write({ ...(await tillFolders.read()), [folder]: chosen })
     log.warn(
       { 'event.action': 'till-folder-changed', 'file.path': join(dataDir, chosen) },
-      'the cluster holds a different venue than at the last start; the till is switching to its files for that venue',
+      'the till is switching to the files that it keeps for this cluster’s venue',
     )
   }
   return join(dataDir, chosen)

@@ -267,6 +267,10 @@ it('never changes a closed December, and posts later changes in January', async 
   const eve = `${Number(venue.day().slice(0, 4)) + 1}-12-31`
   const [december, january] = [monthOf(eve), monthOf(lastDayOf(eve, 1))]
   await reach(eve)
+  await page.settings.confirmDate({
+    ...step(),
+    shownAt: new Date(Date.parse(eve) + 12 * 3_600_000).toISOString(),
+  })
   for (const id of [eventId, 'encore']) await venue.schedule(id, 0)
   const { selling } = await page.settings.read()
   const rules = { correctWithinMs: 9 * 86_400_000, tax: { name: 'VAT', basisPoints: 2_000 } }

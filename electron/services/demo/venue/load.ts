@@ -22,18 +22,19 @@ const demoKey = config.demo.key()
 /** The key prefixes that show that a cluster is in use. Merely starting a terminal writes none of them. */
 const worked = ['user:', 'venue:', 'section:', 'event:', 'area:', 'ticket:', 'claim:', 'order:']
 
-const noneUnder = (prefix: string): Compare => ({
-  key: prefix,
-  rangeEnd: prefixEnd(prefix),
+const noneIn = (key: string, rangeEnd: string): Compare => ({
+  key,
+  rangeEnd,
   target: 'create',
   is: '=',
   revision: 0,
 })
+const noneUnder = (prefix: string) => noneIn(prefix, prefixEnd(prefix))
 
 /** The only setting that starting a terminal writes is the trusted date. */
-const noSettings: Compare[] = [
-  { ...noneUnder('config:'), rangeEnd: config.date.key() },
-  { ...noneUnder('config:'), key: prefixEnd(config.date.key()) },
+const noSettings = [
+  noneIn('config:', config.date.key()),
+  noneIn(prefixEnd(config.date.key()), prefixEnd('config:')),
 ]
 
 /**

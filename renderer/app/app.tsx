@@ -10,12 +10,13 @@ import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { SignInScreen } from '../features/users/sign-in/sign-in-screen'
 import { useComputers } from '../stores/computers'
 import { useRestoreGuide } from '../stores/restore-guide'
+import { useIsChoosingCluster } from '../stores/second-cluster'
 import { useSession } from '../stores/session'
 import { useTerminal } from '../stores/terminal'
 import { hasAccess, useConnection } from '../transport'
 import { trainingId } from '../transport/training-memory'
 import { loadedLater, Nothing } from '../ui/loaded-later'
-import { Banners } from './banners'
+import { Banners, SecondClusterBanner } from './banners'
 import { ErrorBoundary } from './error-boundary'
 import { features } from './features'
 import { OverlayForAnybody } from './keys/overlays'
@@ -59,6 +60,12 @@ const StopScreen = loadedLater(
 const RepairScreen = loadedLater(
   'RepairScreen',
   () => import('../features/computers/standstill/repair-screen'),
+  Nothing,
+)
+
+const SecondClusterScreen = loadedLater(
+  'SecondClusterScreen',
+  () => import('../features/computers/second-cluster/choice-screen'),
   Nothing,
 )
 
@@ -110,21 +117,27 @@ function Gate() {
   const welcome = useTerminal(state => state.welcome)
   const { guide } = useRestoreGuide()
   const isRepairing = useComputers(({ topology, repair }) => repair !== null && topology?.stop !== undefined)
+  const isChoosing = useIsChoosingCluster()
   const station = useStation()
 
   if (isForeign) return <WrongAddress why="foreignKey" />
   const question = status?.closing && <ClosingQuestion tills={status.closing} />
-  if (guide && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
+  if (guide && !isChoosing && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
   if (station)
     return (
       question || (
         <Suspense>
-          <station.Component />
+          <div className="flex h-full flex-col">
+            <SecondClusterBanner isAtStation />
+            <div className="min-h-0 grow">
+              <station.Component />
+            </div>
+          </div>
           <OverlayForAnybody />
         </Suspense>
       )
     )
-  if (session.status === 'signed-in' && welcome && !isRepairing)
+  if (session.status === 'signed-in' && welcome && !isRepairing && !isChoosing)
     return (
       <>
         <Shell key={session.user.username} user={session.user} />
@@ -135,7 +148,7 @@ function Gate() {
   if (question) return question
   return (
     <>
-      {isRepairing ? <RepairScreen /> : <BeforeSignIn />}
+      {isChoosing ? <SecondClusterScreen /> : isRepairing ? <RepairScreen /> : <BeforeSignIn />}
       <Slot name="signed-out" />
       <OverlayForAnybody />
     </>

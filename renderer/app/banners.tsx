@@ -5,6 +5,7 @@ import { majorityOf } from '#shared/cluster/quorum'
 import { missingIn } from '../features/computers/holders'
 import { useStandstill } from '../features/computers/standstill/use-standstill'
 import { useComputers } from '../stores/computers'
+import { useSecondCluster } from '../stores/second-cluster'
 import { useUser } from '../stores/session'
 import { useTerminal, useTimeZone } from '../stores/terminal'
 import { terminal } from '../transport'
@@ -30,8 +31,27 @@ const PackHint = trainingId
   ? Nothing
   : loadedLater('PackHint', () => import('../features/packs/saved-packs'), Nothing)
 
-/** Shows the most serious current problem, if any, under the top bar. Any other problems are consequences of it. */
-export function Banners() {
+const SecondClusterWarning = loadedLater(
+  'SecondClusterWarning',
+  () => import('../features/computers/second-cluster/warning'),
+  Nothing,
+)
+
+/** Shown whatever the state of this till, and on stations too. */
+export function SecondClusterBanner({ isAtStation = false }: { isAtStation?: boolean }) {
+  return useSecondCluster() && <SecondClusterWarning isAtStation={isAtStation} />
+}
+
+/** The banners under the top bar and above the sign-in page. */
+export const Banners = () => (
+  <>
+    <SecondClusterBanner />
+    <OwnProblem />
+  </>
+)
+
+/** Shows this till's most serious current problem, if any. Any other problems are consequences of it. */
+function OwnProblem() {
   const state = useClusterState()
   const standstill = useStandstill()
   const isStarting = useComputers(({ topology }) => topology?.stop?.is === 'starting')

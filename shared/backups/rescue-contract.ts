@@ -52,9 +52,12 @@ export const rescueContract = {
     .input(chosen)
     .output(restorePreview)
     .errors(refusing('RESCUE_FAILED', 'NOT_FOUND', 'NOT_OWN_CLUSTER')),
-  /** Rebuilds all nodes from a backup. Returns as soon as the rebuild has begun. */
+  /**
+   * Rebuilds all nodes from a backup. Returns as soon as the rebuild has begun. The restore fails if it would start a
+   * second cluster beside the running venue, unless `evenIfRunning` is set.
+   */
   restore: writes('anyone')
-    .input(chosen.extend({ restoreId: id.optional() }))
+    .input(chosen.extend({ restoreId: id.optional(), evenIfRunning: z.boolean().optional() }))
     .output(done)
     .errors(refusing('RESCUE_FAILED', 'CLUSTER_BUSY', 'NOT_FOUND', 'NOT_OWN_CLUSTER')),
   /** A restore may end the session of the page that started it, so this call takes the restore's id, which only that page knows. */

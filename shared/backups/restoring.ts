@@ -44,6 +44,8 @@ export const restorePreview = z.looseObject({
   violations: z.number(),
   /** This till's current venue, if the backup belongs to a different one. */
   replaces: z.looseObject({ houseName: z.string().optional() }).optional(),
+  /** The other computers on which the backup's venue is running. If there are any, a restore needs `evenIfRunning`. */
+  runningOn: z.array(z.string()).optional(),
   /** Below format version 5, only sales are recovered. */
   comesBack: z.enum(['changes', 'sales']),
   /** Where the `lacks` data comes from: the running venue, this computer's journals only, or nowhere. */

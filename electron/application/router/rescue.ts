@@ -58,12 +58,12 @@ export const rescueRoutes = (base: Base, options: RouterOptions): Implemented<'r
     preview: base.rescue.preview.handler(async ({ input, context }) =>
       (await restorer(context)).preview(input),
     ),
-    restore: base.rescue.restore.handler(async ({ input: { restoreId, ...chosen }, context }) => {
+    restore: base.rescue.restore.handler(async ({ input: { folder, name, ...request }, context }) => {
       const needsOwnNodes =
         options.rescue() || (isUnlocked(context, options) && !options.standstill.nodeAgent())
       const ended = needsOwnNodes ? options.status : undefined
-      await (await restorer(context)).restore(chosen, restoreId)
-      begun = { restoreId, ended }
+      await (await restorer(context)).restore({ folder, name }, request)
+      begun = { restoreId: request.restoreId, ended }
       if (ended) options.startAgain()
       return {}
     }),

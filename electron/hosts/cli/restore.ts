@@ -22,6 +22,7 @@ import { systemClock } from '../../platform/clock'
 import { restoredStep, tellRestored } from '../../services/backups/restored-step'
 import { restoreAt } from '../../services/backups/restoring/at-node-agent'
 import { belongsTo, chooseOwnDir } from '../../services/backups/restoring/identity'
+import { expectNotRunning } from '../../services/backups/restoring/running-elsewhere'
 import { decryptInto } from '../../services/backups/stick/encrypted-file'
 import { createAuditLog } from '../../terminal/audit-log'
 import { reportBackup } from './audit/report'
@@ -33,7 +34,7 @@ import { progressLines } from './progress'
 
 /** `cli restore FILE`: rebuilds a data folder's own cluster from a backup. */
 export const restoreCommand: CliCommand = {
-  usage: 'FILE [--stick-key DIGITS]',
+  usage: 'FILE [--stick-key DIGITS] [--even-if-running]',
   help: `Rebuilds the data folder's embedded cluster from FILE, a backup made by the \`backup\` command, the application or etcdctl.
 If the folder has no cluster, one is created. Changes made after the backup are recovered when the tills start. The previous
 data is never deleted: it is moved to the folder shown in the output, and put back if the restored cluster fails to start.
@@ -45,10 +46,14 @@ keeps its number.
 If this till used another computer's cluster, it runs the restored cluster itself from then on, and keeps its number and
 journals. The computer that used to host the venue joins this one when it learns of the restore.
 
+On a computer that does not store the venue's data, the command first listens for the venue on the local network, and refuses
+while it is running, because two clusters could sell the same seats.
+
   --stick-key DIGITS   the encryption key of a backup from a USB drive
+  --even-if-running    restore anyway; an admin must then choose which cluster to keep
 
 With --json the last line is {"ok","revision","keys","bytes"}, which describes the backup.`,
-  options: { 'stick-key': { type: 'string' } },
+  options: { 'stick-key': { type: 'string' }, 'even-if-running': { type: 'boolean' } },
 
   async run(invocation) {
     const { flags, io } = invocation
@@ -104,7 +109,7 @@ async function decrypted(path: string, { values, flags }: Invocation): Promise<s
 }
 
 /** Verifies the backup, and prepares it to replace the cluster's data at the next start. */
-async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | 'io'>) {
+async function prepare(path: string, { flags, values, io }: Invocation) {
   const { dataDir, namespace = defaultNamespace, credentials } = flags
   const log = pino({ level: 'error' }, pino.destination(2))
   const claim = await claimDataFolder(dataDir, 'browser')
@@ -123,8 +128,15 @@ async function prepare(path: string, { flags, io }: Pick<Invocation, 'flags' | '
     const checked = await checkBackup({ path, binary, namespace, credentials }, log, {
       onProgress: progressLines(io, 'Verifying'),
     })
-    const lastDir = join(dataDir, await lastTillFolder(dataDir, (await readAccess(dataDir))?.folder))
-    if ((await belongsTo(checked.house, lastDir, log)) === false)
+    const saved = await readAccess(dataDir)
+    const lastDir = join(dataDir, await lastTillFolder(dataDir, saved?.folder))
+    const isOwnVenue = await belongsTo(checked.house, lastDir, log)
+    const isInPlace = isOwnVenue && (!saved || saved.keeper !== undefined)
+    if (!isInPlace && !values['even-if-running'])
+      await expectNotRunning(checked.house, log).catch((cause: Error) => {
+        throw new CommandFailure(`${cause.message} To restore anyway, add --even-if-running.`, 1, { cause })
+      })
+    if (isOwnVenue === false)
       io.err(
         `This backup belongs to a different venue from the one in the data folder: ${checked.house.name ?? 'it has no name'}.`,
       )

@@ -25,19 +25,20 @@ import { lastVerified } from './last-verified'
 import { ownerIdOf, ownerStays } from './owner-id'
 import { asTheyAre, restoredStep, tellRestored } from './restored-step'
 import { restoreAt } from './restoring/at-node-agent'
+import type { RestoreRequest } from './restoring/files'
 import { marksIn } from './restoring/identity'
+import { expectNotRunning } from './restoring/running-elsewhere'
 import { outdated } from './rotation'
 import { saveBackupAside } from './saver-process'
 import { whileAnswering } from './while-answering'
 
 /** A backup that has just been verified. */
-export interface ToRestore {
+export interface ToRestore extends RestoreRequest {
   folder: string
   backup: BackupFile
   checked: CheckedBackup
   /** Absent if no user was signed in. */
   by: string | undefined
-  restoreId?: string | undefined
 }
 
 export interface ActsOptions extends TerminalParts, RecordsLater {
@@ -161,6 +162,7 @@ export function createActs(options: ActsOptions) {
       const { folder, backup, checked, by, restoreId } = wanted
       const { takenAt, name } = backup
       const isForeign = isAnotherVenue(checked.house, marksIn(replica))
+      if (isForeign && !wanted.evenIfRunning) await expectNotRunning(checked.house, log)
       // Back up first, so that a mistaken restore can be undone. If the cluster is down, only its old data is kept. When
       // switching venues, back up to the data folder, because the other venue does not know this venue's backup folder. A
       // venue without staff has nothing to back up.

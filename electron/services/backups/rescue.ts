@@ -24,8 +24,10 @@ import {
   checkingOnce,
   findBackup,
   orRefused,
+  type RestoreRequest,
 } from './restoring/files'
 import { previewOf } from './restoring/preview'
+import { expectNotRunning } from './restoring/running-elsewhere'
 import { decryptInto } from './stick/encrypted-file'
 
 /** The steps of a guided restore. Each can throw the refusal `RESCUE_FAILED`. */
@@ -35,7 +37,7 @@ export interface Restorer {
   decrypt(chosen: ChosenBackup, key: string): Promise<{ folder: string; name: string }>
   preview(chosen: ChosenBackup): Promise<RestorePreview>
   /** Recreates all nodes from a backup. @throws Refusal `CLUSTER_BUSY`, `NOT_FOUND` */
-  restore(chosen: ChosenBackup, restoreId: string | undefined): Promise<void>
+  restore(chosen: ChosenBackup, request: RestoreRequest): Promise<void>
 }
 
 /** Recovery for a till whose own nodes fail to start. In that state, sign-in is impossible and no other page works. */
@@ -176,10 +178,11 @@ export function createRescue(options: RescueOptions): Rescue {
         throw new BackupFailure('damaged', coded.backup.allNodesDamaged())
       }),
 
-    restore: (chosen, restoreId) =>
+    restore: (chosen, { restoreId, evenIfRunning }) =>
       alone(async () => {
         const { name, takenAt } = await findBackup(chosen)
-        const { revision } = await checkChosen(chosen)
+        const { revision, house } = await checkChosen(chosen)
+        if (!evenIfRunning) await expectNotRunning(house, log)
         await prepare({ path: join(chosen.folder, name), name, takenAt, revision }, restoreId)
       }),
 

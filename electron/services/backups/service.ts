@@ -366,9 +366,9 @@ export function createBackups(
             const preview = await previewOf(await check(chosen), { dataDir: options.dataDir, log }, options)
             return by === undefined ? { ...preview, replaces: undefined } : preview
           }),
-        async restore(chosen, restoreId) {
+        async restore(chosen, request) {
           const backup = await orRefused(log, 'find a backup', () => findBackup(chosen))
-          await beginRestore({ by, folder: chosen.folder, backup, restoreId })
+          await beginRestore({ by, folder: chosen.folder, backup, ...request })
         },
       }
     },

@@ -3,6 +3,7 @@ import { type Recording, recordedAt } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { notUp, signedOut, unreachable, withStatus } from '../../gallery/troubles'
 import { copy, follower, leader, onlyTill, topologyOf } from './example-topologies'
+import { secondClusterStates } from './second-cluster/gallery'
 
 const main = ['Weighroom']
 const two = ['Weighroom', 'Studio']
@@ -60,6 +61,7 @@ const at = (place: GalleryLocation, topology: Topology, shows: GalleryState['sho
 })
 
 export const states: Record<string, GalleryState> = {
+  ...secondClusterStates,
   'computers/empty': at(
     health,
     topologyOf('one', [leader], { isShared: true }),

@@ -1,5 +1,6 @@
 import type { DoorException, DoorState } from '#shared/door/contract'
 import type { GalleryState } from '../../gallery/state'
+import { withStatus } from '../../gallery/troubles'
 import { doorAnswers } from './example-answers'
 
 const entries = doorAnswers['entries.of']
@@ -48,6 +49,19 @@ export const states: Record<string, GalleryState> = {
     },
     scans: 'ABCDEFGHIJKL',
     shows: ({ doorText }) => doorText.anyway,
+  },
+  'door/second-cluster': {
+    path: '/door',
+    role: 'nobody',
+    answers: { 'door.state': open },
+    ...withStatus({
+      secondCluster: {
+        tills: [{ terminalId: 'T01', host: 'office-pc', address: '192.168.1.20' }],
+        isSelling: true,
+        isStopped: false,
+      },
+    }),
+    shows: ({ secondClusterText }) => secondClusterText.advice.bothSell,
   },
   'door/in': {
     path: '/door',

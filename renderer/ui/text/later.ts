@@ -61,6 +61,7 @@ export const {
   rescueText,
   restoreText,
   runsText,
+  secondClusterText,
   settingsText,
   setupText,
   signingText,

@@ -15,6 +15,13 @@ export interface ChosenBackup {
   name: string
 }
 
+export interface RestoreRequest {
+  /** Lets the page that asked for the restore follow its progress. */
+  restoreId?: string | undefined
+  /** Restores even if that starts a second cluster beside the running venue. */
+  evenIfRunning?: boolean | undefined
+}
+
 export type BackupFolderListing = {
   folder: string
   backups: BackupFile[]

@@ -9,6 +9,7 @@ import type { Log } from '../../../platform/logging/log'
 import type { Uses } from '../../../terminal/uses'
 import { belongsTo, marksIn, tillFolderFor } from './identity'
 import { type Laters, laterInChanges, laterInSales, laterInVenue, tally } from './lacks'
+import { computersRunning } from './running-elsewhere'
 
 /**
  * Previews the effect of restoring a backup onto a data folder's own nodes.
@@ -46,6 +47,7 @@ export async function previewOf(
     orders,
     violations,
     replaces: isForeign ? { houseName: running && venueOf(running.replica.state)?.name } : undefined,
+    runningOn: live ? undefined : await computersRunning(venue, log),
     comesBack: venue.houseId === undefined ? 'sales' : 'changes',
     knownFrom: inVenue ? 'house' : inJournal ? 'journal' : 'nothing',
     lacks: tally(inVenue ?? journaled, journaled),

@@ -76,6 +76,16 @@ export const guideStates: Record<string, GalleryState> = {
     }),
     shows: ({ restoreText }) => restoreText.preview.foreign('Odeon'),
   },
+  'restore/still-running': {
+    ...previewing({
+      runningOn: ['Office', 'T03 (foyer-pc)'],
+      knownFrom: 'nothing',
+      lacks: [],
+      tills: [],
+      aside: undefined,
+    }),
+    shows: ({ restoreText }) => restoreText.preview.evenIfRunning,
+  },
   'restore/newer-beside-it': {
     ...previewing({ knownFrom: 'nothing', lacks: [], tills: [], aside: undefined }, [
       { ...file, name: 'newer.db' },

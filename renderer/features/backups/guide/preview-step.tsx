@@ -6,6 +6,7 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { CheckBox } from '../../../ui/check-box'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { Spinner } from '../../../ui/spinner'
@@ -50,6 +51,11 @@ export function PreviewStep(chosen: BackupToPreview) {
       </div>
       <FailureCallout state={state} />
       <FailureCallout state={test.state} />
+      {answer?.runningOn && answer.runningOn.length > 0 && (
+        <Callout tone="danger" title={text.running(answer.runningOn)}>
+          {text.runningMore}
+        </Callout>
+      )}
       {answer?.replaces && (
         <Callout tone="danger" title={text.foreign(answer.houseName)}>
           {text.foreignMore(answer.replaces.houseName)}
@@ -95,12 +101,14 @@ function NewerBackups({ folder, name }: BackupToPreview) {
 
 function Confirm({ chosen, preview }: { chosen: BackupToPreview; preview: RestorePreview }) {
   const [typed, setTyped] = useState('')
+  const [evenIfRunning, setEvenIfRunning] = useState(false)
+  const isRunning = Boolean(preview.runningOn?.length)
   const restore = useAction(async () => {
     const wanted = { ...chosen, restoreId: newId() }
-    await terminal.rescue.restore(wanted)
+    await terminal.rescue.restore({ ...wanted, evenIfRunning })
     setRestoreGuide(wanted)
   })
-  const isConfirmed = typed.trim().toLowerCase() === text.word
+  const isConfirmed = typed.trim().toLowerCase() === text.word && (evenIfRunning || !isRunning)
   function submit(event: FormEvent) {
     event.preventDefault()
     if (isConfirmed) void restore.run()
@@ -114,6 +122,9 @@ function Confirm({ chosen, preview }: { chosen: BackupToPreview; preview: Restor
           {!preview.aside && !preview.replaces && <li>{text.asideUnknown}</li>}
           <li>{text.wayBack}</li>
         </ul>
+        {isRunning && (
+          <CheckBox label={text.evenIfRunning} checked={evenIfRunning} onChecked={setEvenIfRunning} />
+        )}
         <TextField label={text.confirm(text.word)} value={typed} onValue={setTyped} spellCheck={false} />
         <FailureCallout state={restore.state} />
         <Button type="submit" kind="danger" disabled={!isConfirmed} busy={restore.busy}>

@@ -26,6 +26,7 @@ import { foundAt, remedies } from './findings'
 export interface ToDo {
   is:
     | ClusterFinding['is']
+    | 'second-cluster'
     | 'computers'
     | 'disk'
     | 'space-ends'
@@ -64,7 +65,7 @@ export interface Circumstances {
   health?: ClusterHealth | undefined
   status?:
     | (Pick<TerminalStatus, 'phase'> &
-        Partial<Pick<TerminalStatus, 'nodes' | 'clockDeviations' | 'dateDoubt'>>)
+        Partial<Pick<TerminalStatus, 'nodes' | 'clockDeviations' | 'dateDoubt' | 'secondCluster'>>)
     | undefined
   topology?: Topology | undefined
   missing: MissingSales
@@ -87,6 +88,8 @@ export function toDo({ health, status, topology, missing, asksPaper, mailStop }:
     const ofSpace = isInHand || phase === 'full' || isDiskPhase(phase) ? [] : atSpace(health)
     items.push(...atData(health), ...ofSpace, ...atBackups(health), ...atStick(health))
   }
+  if (status?.secondCluster)
+    items.unshift({ is: 'second-cluster', ...healthText.secondCluster, isUrgent: true })
   items.push(...atClocks(clockDeviations))
   if (dateDoubt && dateDoubt.why !== 'disagree')
     items.push({ is: 'date', says: healthText.date.says, next: healthText.date.toDo, isUrgent: false })

@@ -10,6 +10,8 @@ export const backup: Catalogue['messages']['backup'] = {
   closedEarly: 'Das Programm wurde vor dem Ende geschlossen.',
   noTool: (tool, version, path) =>
     `${tool} fehlt auf diesem Computer. Legen Sie das von etcd ${version} neben ${path} oder in den Suchpfad.`,
+  venueIsRunning: computers =>
+    `Dieses Haus läuft noch auf ${computers}, und ein zweiter Cluster könnte dieselben Plätze verkaufen. Zum gefahrlosen Ausprobieren gibt es „Diese Sicherung testen“.`,
   notRestored: why => `Die Sicherung lässt sich nicht einspielen: ${why}`,
   noRoom: (neededMb, folder, freeMb) =>
     `Das braucht ${neededMb} MB in ${folder}, doch nur ${freeMb} MB sind frei.`,

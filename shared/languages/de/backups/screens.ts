@@ -177,8 +177,8 @@ export const backupsText: Catalogue['backupsText'] = {
         'Verkaufen Sie an diesen Computern erst, wenn sie wieder beigetreten sind. Sonst können Plätze doppelt verkauft werden.',
       steps: [
         'Klicken Sie auf „Code erstellen“. Jeder Computer braucht einen eigenen.',
-        'Verbinden Sie den alten Computer mit diesem Netzwerk, und schalten Sie ihn dann ein.',
-        'Geben Sie den Code dort unter Cluster → Zugang ein, und starten Sie die Kasse neu. Kann sie nicht verkaufen, klicken Sie dazu auf „… ist defekt oder weg…“. Sie behält ihre Nummer und bringt ihre Verkäufe mit.',
+        'Verbinden Sie den alten Computer mit diesem Netzwerk, und schalten Sie ihn dann ein. Meldet er einen zweiten Cluster, behalten Sie den neu eingespielten: Dann tritt er ohne Code bei.',
+        'Geben Sie sonst den Code dort unter Cluster → Zugang ein, und starten Sie die Kasse neu. Kann sie nicht verkaufen, klicken Sie dazu auf „… ist defekt oder weg…“. Sie behält ihre Nummer und bringt ihre Verkäufe mit.',
       ],
       unheard:
         'In einem anderen Netzwerk oder mit Version 0.11.0 oder älter bemerkt ein alter Computer diesen nicht und verkauft womöglich ohne Warnung weiter. Lassen Sie ihn aus, bis Sie den Code eingeben können, und sagen Sie dem Personal Bescheid.',

@@ -203,6 +203,10 @@ export const healthText: Catalogue['healthText'] = {
     says: n => `${counted(n, 'Änderung kam', 'Änderungen kamen')} nach der Wiederherstellung nicht zurück`,
     next: 'Was davon betroffen ist, kann bis zu Ihrer Entscheidung gesperrt sein.',
   },
+  secondCluster: {
+    says: 'Ein zweiter Cluster dieses Hauses läuft',
+    next: 'Klicken Sie oben auf „Cluster wählen…“. Der andere beendet den Verkauf und tritt wieder bei.',
+  },
   notCompared: {
     says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,
     next: 'Die letzten Verkäufe von dort können fehlen. Die Seite Sicherungen sagt, wie sie zurückkommen.',

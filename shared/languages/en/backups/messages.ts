@@ -9,6 +9,8 @@ export const backup = {
   closedEarly: 'The application was closed before the operation finished.',
   noTool: (tool: string, version: string, path: string) =>
     `${tool} is not installed on this computer. Copy it from the etcd ${version} release to the same folder as ${path}, or add it to the PATH.`,
+  venueIsRunning: (computers: string) =>
+    `This venue is still running on ${computers}, and a second cluster could sell the same seats. To try out the backup safely, use “Test this backup” instead.`,
   notRestored: (why: string) => `The backup cannot be restored: ${why}`,
   noRoom: (neededMb: number, folder: string, freeMb: number) =>
     `This needs ${neededMb} MB in ${folder}, but only ${freeMb} MB are free.`,

@@ -184,8 +184,8 @@ export const backupsText = {
       warning: 'Do not sell on these computers until they have rejoined, or seats could be sold twice.',
       steps: [
         'Click “Create a code”. Each computer needs its own.',
-        'Connect the old computer to this network, then switch it on.',
-        'Enter the code there under Cluster → Cluster connection and restart it. If it cannot sell, click “… is broken or missing…” to enter the code. It keeps its number, and its sales are recovered.',
+        'Connect the old computer to this network, then switch it on. If it reports a second cluster, keep the restored one, and it will rejoin without a code.',
+        'Otherwise, enter the code there under Cluster → Cluster connection and restart it. If it cannot sell, click “… is broken or missing…” to enter the code. It keeps its number, and its sales are recovered.',
       ],
       unheard:
         'On another network, or with version 0.11.0 or older, an old computer cannot detect this one and may sell without any warning. Keep it switched off until you can enter the code, and tell your staff not to use it.',

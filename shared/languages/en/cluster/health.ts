@@ -202,6 +202,10 @@ export const healthText = {
     says: (n: number) => `${counted(n, 'change')} could not be recovered after the restore`,
     next: 'The affected records may be locked until you resolve the conflicts.',
   },
+  secondCluster: {
+    says: 'A second cluster of this venue is running',
+    next: 'Click “Choose a cluster…” above. The one that you do not keep will stop selling and rejoin.',
+  },
   notCompared: {
     says: (tills: readonly string[]) => `Seats sold at ${listOf(tills)} may appear to be available`,
     next: 'The most recent sales made there may be missing. See the Backups page for how to recover them.',

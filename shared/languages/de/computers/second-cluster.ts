@@ -1,0 +1,55 @@
+import type { Catalogue } from '../..'
+import { listOf } from '../format'
+
+export const secondClusterText: Catalogue['secondClusterText'] = {
+  runningOn: computers =>
+    `Ein zweiter Cluster dieses Hauses läuft${computers.length > 0 ? ` auf ${listOf(computers)}` : ''}`,
+  advice: {
+    bothSell: 'Rufen Sie sofort die Administration, denn jeder Platz kann hier und dort verkauft werden.',
+    otherWaits:
+      'Er verkauft nicht: Machen Sie wie gewohnt weiter, und sagen Sie der Administration Bescheid.',
+    held: 'Rufen Sie die Administration, denn diese Kasse verkauft erst, wenn ein Cluster gewählt ist.',
+    kept: 'Verkaufen Sie hier weiter, während seine Kassen wieder beitreten.',
+  },
+  open: 'Cluster wählen…',
+  back: 'Zurück',
+  selling: {
+    title: 'Wählen Sie, welcher Cluster bleibt',
+    about: 'Zwei Cluster dieses Hauses laufen mit getrennten Daten und können dieselben Plätze verkaufen.',
+  },
+  held: {
+    title: 'Dieses Haus läuft schon auf einem anderen Computer',
+    about:
+      'Damit kein Platz doppelt verkauft wird, startet diese Kasse erst, wenn die Administration einen Cluster gewählt hat oder der andere ausgeschaltet ist.',
+  },
+  rejoining: {
+    title: 'Diese Kasse tritt dem anderen Cluster bei',
+    about:
+      'Die Administration hat den anderen Cluster gewählt. Lassen Sie diesen Computer an: Die Kasse startet neu und bringt ihre Verkäufe mit.',
+  },
+  needsCode:
+    'Diese Kasse konnte nicht von selbst beitreten. Erstellen Sie im anderen Cluster einen Einladungscode, und geben Sie ihn hier ein.',
+  sides: { this: 'Dieser Cluster', other: 'Der andere Cluster' },
+  thisComputer: 'Dieser Computer',
+  isSelling: 'Verkauft',
+  isNotSelling: 'Verkauft nicht',
+  keep: { this: 'Diesen Cluster behalten', other: 'Den anderen Cluster behalten' },
+  which:
+    'Behalten Sie den Cluster, mit dem Ihre Kassen arbeiten. Haben Sie eine Sicherung eingespielt, um einen Computer zu ersetzen, ist das meist der neue.',
+  consequence: computers =>
+    `Der Verkauf endet auf: ${listOf(computers)}. Die Kassen dort treten dem gewählten Cluster bei und bringen ihre Verkäufe mit. Doppelt verkaufte Plätze stehen danach unter Cluster → Sicherungen. Nichts wird gelöscht.`,
+  username: 'Benutzername (Administration)',
+  question: computers => `Den Verkauf jetzt beenden auf: ${listOf(computers)}?`,
+  answers: { yes: 'Ja, beenden und beitreten', no: 'Abbrechen' },
+  chosen: {
+    this: admin => `${admin} hat diesen Cluster gewählt`,
+    other: admin => `${admin} hat den anderen Cluster gewählt`,
+  },
+  outcomes: {
+    waiting:
+      'Der andere Cluster hat noch nicht zugestimmt. Dauert das über eine Minute, treffen Sie dort dieselbe Wahl.',
+    contradicted:
+      'Dort wurde das Gegenteil gewählt, daher gilt keine Wahl. Einigen Sie sich, und wählen Sie erneut.',
+    agreed: 'Der andere Cluster verkauft nicht mehr, und seine Kassen treten wieder bei.',
+  },
+}

@@ -1,7 +1,7 @@
 import type { Order } from '#shared/orders/order'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { allUnder } from '../../cluster/etcd/all-under'
-import type { Connection } from '../../cluster/etcd/model'
+import type { Connection, KeyValue } from '../../cluster/etcd/model'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { keyspace } from '../../data/keyspace'
 import type { PersistedValue } from '../../terminal/kept'
@@ -10,7 +10,7 @@ import { orderKey, readOrders } from '../orders'
 import { addressesFreed, erasedRecord, momentOf } from './erasure'
 import { makeNameless, nameless, type RetentionCheck } from './nameless'
 import { personalKeys, removal } from './personal-keys'
-import { changed, recordOf, recordsOf, withDoubles, without } from './records'
+import { asRead, changed, recordOf, recordsOf, withDoubles, without } from './records'
 
 /** The people and orders whose names must be removed from a till's local files. */
 export interface Erased {
@@ -94,7 +94,14 @@ export async function finishErasures(connection: Connection, { moment, usernames
     return owner.ok && usernames.has(owner.value.username)
   })
   for (const kv of [...addresses, ...(await personalKeys(connection, [...usernames]))])
-    await connection.txn({ compare: [], success: removal(kv) })
+    await removeAsItIs(connection, kv)
+}
+
+/** An email that a till has changed since it was read has a different outbox entry, which must be removed with it. */
+async function removeAsItIs(connection: Connection, kv: KeyValue): Promise<void> {
+  if ((await connection.txn({ compare: [asRead(kv)], success: removal(kv) })).succeeded) return
+  const now = await connection.get(kv.key)
+  if (now) await removeAsItIs(connection, now)
 }
 
 /**

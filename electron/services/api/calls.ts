@@ -13,6 +13,7 @@ import { unknownAfter } from '../../terminal/refusing'
 import type { Uses } from '../../terminal/uses'
 import type { DayLease } from './day-lease'
 import { isRevoked } from './keys'
+import { isStillTrue } from './stored-answer'
 
 export type ApiCallOutcome = NonNullable<StoredCall['outcome']>
 
@@ -34,7 +35,7 @@ export interface ApiAttempt {
  * call's key does the work. If that till dies, a retry repeats the work with the same ids, so the services recognise the
  * repeat.
  * @param work must throw only when the outcome is unknown, so that the call can be retried
- * @throws `KEY_UNKNOWN`, `CALL_ID_REUSED`, `CALL_RUNNING`
+ * @throws `KEY_UNKNOWN`, `CALL_ID_REUSED`, `CALL_RUNNING`, and the errors of `isStillTrue`
  */
 export type Once = (
   call: WritingCall,
@@ -73,14 +74,15 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     return kv
   }
 
-  /** Claims the call for this till, unless it already has an outcome. */
-  async function claim(key: string, fingerprint: string) {
+  /** Claims the call for this till, unless it already has an outcome that is still true. */
+  async function claim(key: string, fingerprint: string, input: unknown) {
     let seen: KeyValue | undefined
     for (const giveUpAt = clock.monotonic() + waitForMs; clock.monotonic() < giveUpAt; ) {
       const stored = seen && kind.edit(seen)
       if (stored && stored.fingerprint !== fingerprint) throw apiError('CALL_ID_REUSED')
-      if (stored?.outcome) return { outcome: stored.outcome }
-      if (stored && isOthers(stored)) {
+      if (stored?.outcome && (await isStillTrue({ connection, replica }, stored, input)))
+        return { outcome: stored.outcome }
+      if (stored && !stored.outcome && isOthers(stored)) {
         await pause(lookEveryMs)
         seen = await connection.get(key)
         continue
@@ -112,7 +114,7 @@ export function createOnce({ connection, replica, terminalId, clock, lease, audi
     const fingerprint = createHmac('sha256', secret)
       .update(JSON.stringify([operation, input]))
       .digest('base64url')
-    const { outcome: known, claimed, revision } = await claim(key, fingerprint)
+    const { outcome: known, claimed, revision } = await claim(key, fingerprint, input)
     if (known) return { outcome: known, isRepeated: true }
     // From here on, the replica includes everything that preceded the call, such as revocations and holds made at other
     // tills.

@@ -52,7 +52,7 @@ const ofField: ByField = {
 
 /** The additional errors that a field can cause in a write call. */
 const ofWrittenField: ByField = {
-  orderId: ['ORDER_IS'],
+  orderId: ['ORDER_IS', 'DISCARDED_AFTER_RESTORE'],
   holdId: ['NOT_FOUND', 'BASKET_CHANGED', 'BASKET_TAKEN'],
   tickets: [
     'NOT_FOUND',
@@ -80,7 +80,7 @@ const ofPassword: ErrorCode[] = ['PASSWORD_WRONG', 'SIGN_IN_PAUSED']
 const ofOperation: { [Name in OperationName]?: ErrorCode[] } = {
   createEvent: ['NOT_FOUND', 'IN_THE_PAST', 'LIMIT_EXCEEDED'],
   getSales: ['REPORTS_NOT_READY'],
-  createOrder: ['PRICE_NOT_MET', 'ORDER_EXISTS', 'ORDER_ABANDONED', 'IN_THE_PAST'],
+  createOrder: ['PRICE_NOT_MET', 'ORDER_EXISTS', 'ORDER_ABANDONED', 'IN_THE_PAST', 'DISCARDED_AFTER_RESTORE'],
   extendHold: ['HELD_LONG_ENOUGH'],
   giveUpTickets: ['APPROVAL_NEEDED', 'NOT_ITS_TICKETS'],
   createRefund: ['NOT_DUE'],

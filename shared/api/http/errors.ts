@@ -68,6 +68,11 @@ export const apiErrors = {
     what: 'A backup has been restored, and the box office is recovering the changes made since.',
     next: 'Retry in 30 seconds with the same Idempotency-Key.',
   },
+  DISCARDED_AFTER_RESTORE: {
+    status: 409,
+    what: 'This request was carried out, but conflicted with other sales after a restore, and the box office has discarded it.',
+    next: 'Do not retry. Any tickets from it are invalid. Settle the money with the box office.',
+  },
   FAILED: {
     status: 500,
     what: 'The request failed because of an internal error.',

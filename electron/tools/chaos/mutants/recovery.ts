@@ -74,6 +74,11 @@ export const recoveryMutants: Record<string, Mutant> = {
     hunting: oneTillAway,
     edit: { file: 'data/replica/locks.ts', right: 'keys.map(key => [key, lockOn(key)])', wrong: '[]' },
   },
+  'stored-answer-believed': {
+    breaks: 'the API repeats its confirmation of an order that a restore has lost',
+    hunting: oneTillAway,
+    edit: { file: 'services/api/stored-answer.ts', right: 'outcome?.refusal || !orderId', wrong: 'true' },
+  },
   'call-id-drawn-anew': {
     breaks: 'a repeated call of the API gets a new id where a restore has lost its answer',
     hunting: oneTillAway,

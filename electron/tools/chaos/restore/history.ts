@@ -16,6 +16,8 @@ export interface ShopCall {
   idempotencyKey: string
   /** The ids of the orders returned when the call was repeated. */
   orderIds: Set<string>
+  /** When the call was last sent and confirmed. */
+  confirmedAt?: number
 }
 
 /** A delivered email. Its key identifies the recipient and the reason, so it is stable across a restore. */

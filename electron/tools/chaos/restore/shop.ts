@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { newId } from '#shared/base/ids'
 import type { Random } from '../../../services/demo/venue/random'
+import { sharedNow } from '../../bench/clock'
 import { programAt } from '../../testing/api-venue'
 import type { ChaosKeyspace } from '../checker/world'
 import { venue } from '../venue'
@@ -29,23 +30,30 @@ export function openShop(
     return apis.length === 0 ? undefined : programAt(random.pick(apis), key)(...call).catch(() => undefined)
   }
 
-  function newCall() {
-    const { eventId, floor } = venue.second
-    const { ticketType } = floor
+  /** @param seat a seat at the gala; by default, the call is for a standing ticket at the matinee */
+  function callFor(seat?: { areaId: string; slot: number }): (typeof calls)[number] {
+    const { eventId } = seat ? venue : venue.second
+    const ticketType = seat ? venue.hall.ticketTypes[0] : venue.second.floor.ticketType
     const prices = world.get(`ticket:${eventId}:${ticketType}`)?.value.prices as { priceMinor: number }[]
     const idempotencyKey = newId()
     const body = {
-      tickets: [{ eventId, ticketType, priceType: 'adult', count: 1 }],
+      tickets: [{ eventId, ticketType, priceType: 'adult', ...(seat ?? { count: 1 }) }],
       payments: [{ method: 'card', amountMinor: prices[0]?.priceMinor, reference: idempotencyKey }],
     }
-    const call = { idempotencyKey, body, orderIds: new Set<string>() }
+    return { idempotencyKey, body, orderIds: new Set() }
+  }
+
+  function newCall(call = callFor()) {
     calls.push(call)
     return call
   }
 
-  async function order({ body, idempotencyKey, orderIds }: (typeof calls)[number]): Promise<void> {
-    const answer = await send(key, 'POST /orders', body, idempotencyKey)
-    if (answer?.status === 200) orderIds.add(answer.body.orderId)
+  async function order(call: (typeof calls)[number]): Promise<void> {
+    const sentAt = sharedNow()
+    const answer = await send(key, 'POST /orders', call.body, call.idempotencyKey)
+    if (answer?.status !== 200) return
+    call.orderIds.add(answer.body.orderId)
+    call.confirmedAt = sentAt
   }
 
   async function keep(everyMs: number, work: () => Promise<void>): Promise<void> {
@@ -65,6 +73,17 @@ export function openShop(
     servedRevoked: () => servedRevoked,
     async repeatAnswered(): Promise<void> {
       for (const call of calls.filter(({ orderIds }) => orderIds.size > 0)) await order(call)
+    },
+    /** Orders a seat in the middle of the hall, which the tills rarely want. The call is not repeated until `resume`. */
+    async orderSeat() {
+      const seat = { areaId: venue.hall.areaId, slot: 200 + random.below(100) }
+      const call = callFor(seat)
+      await order(call)
+      return {
+        /** Orders the same seat for another customer, so that the first order cannot be recovered. */
+        sellAgain: () => order(newCall(callFor(seat))),
+        resume: () => void newCall(call),
+      }
     },
     /** Starts a second client that keeps calling with this revoked key. */
     goOnWithRevoked(revoked: ShopApiKey): void {

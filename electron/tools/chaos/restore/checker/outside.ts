@@ -27,13 +27,14 @@ export function mailedTwice({
 
 /** Checks what the shop and the email recipients observed. `world` is the final state of the store. */
 export function outsideViolations(history: RestoreHistory, world: ChaosKeyspace): ChaosViolation[] {
-  const { calls, servedRevoked } = history
+  const { calls, servedRevoked, ages } = history
+  const restoredAt = ages.at(-2)?.endedAt ?? 0
   const orders = [
     ...[...world].flatMap(([key, { value }]) => (isKind('order', key) ? [value] : [])),
     ...openIn(world, 'lost').map(({ order = {} }) => order as RestoredValue),
   ]
   const violations: ChaosViolation[] = []
-  for (const { idempotencyKey, orderIds } of calls) {
+  for (const { idempotencyKey, orderIds, confirmedAt = 0 } of calls) {
     const made = orders
       .filter(({ payments = [] }) =>
         (payments as RestoredValue[]).some(({ reference }) => reference === idempotencyKey),
@@ -43,6 +44,8 @@ export function outsideViolations(history: RestoreHistory, world: ChaosKeyspace)
     const about = `call ${idempotencyKey}: ${all.join(', ')}`
     if (all.length > 1) violations.push({ rule: 'one-call-two-orders', counts: 'duplicated', about })
     else if (all.length > made.length) violations.push({ rule: 'answered-and-lost', counts: 'lost', about })
+    else if (confirmedAt > restoredAt && !world.has(`order:${all[0]}`))
+      violations.push({ rule: 'confirmed-and-missing', counts: 'lost', about })
   }
   for (const about of mailedTwice(history))
     violations.push({ rule: 'mailed-twice', counts: 'duplicated', about })

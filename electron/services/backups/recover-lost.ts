@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { LostOrder, Review } from '#shared/backups/lost-order'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
+import type { TicketLine } from '#shared/orders/order'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { ClusterFailure } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
@@ -9,6 +10,7 @@ import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf } from '../../data/
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
 import { described } from './lost/described'
+import { hasRoomFor, keepFreedPlaces } from './lost/freed-places'
 import { planned } from './lost/plan'
 import { readLoss } from './lost/records'
 import type { LostSales } from './lost-sales'
@@ -30,6 +32,8 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
   const { connection, replica, bringBack, onReview, log } = options
   let last: Review | undefined
   let left = 0
+  /** The lost tickets whose places are taken. */
+  let unplaced: TicketLine[] = []
   const isWanted = () =>
     settingOf(replica.state, 'restored')?.recovers || restoreEpochIn(replica.state)?.outcome
 
@@ -71,9 +75,10 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
     return found
   }
 
-  const stopListening = replica.onChange(({ anew, welcome, lostSales, kinds }) => {
+  const stopListening = replica.onChange(({ anew, welcome, lostSales, kinds, events }) => {
     const mayFitNow = welcome || kinds.has(keyspace.ledger.name) || kinds.has(keyspace.claim.name)
-    if (anew || lostSales) looking.soon()
+    const isFreed = () => events.size > 0 && unplaced.some(line => hasRoomFor(replica.state, line))
+    if (anew || lostSales || isFreed()) looking.soon()
     else if (left > 0 && mayFitNow) looking.soon(left * pauseForEachMs)
   })
   const looking = backgroundJob(options, {
@@ -89,8 +94,16 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
         .sort((a, b) => a.at.localeCompare(b.at))
       const shown = new Set(lostSalesIn(replica.state).map(({ orderId }) => orderId))
       left = open.length
+      const orderIds = new Set(open.map(lost => lost.orderId))
+      // Block first, because other tills can sell an available place while the recoveries are being planned.
+      const lacking: TicketLine[] = []
+      for (const orderId of orderIds) {
+        const loss = await readLoss(options, orderId)
+        if (loss) lacking.push(...(await keepFreedPlaces(options, loss)))
+      }
+      unplaced = lacking
       const orders: LostOrder[] = []
-      for (const orderId of new Set(open.map(lost => lost.orderId))) {
+      for (const orderId of orderIds) {
         signal.throwIfAborted()
         const order = await lookAt(orderId)
         if (order && shown.has(orderId)) orders.push(order)

@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises'
+import { cp, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isAnotherVenue, readVenueMarks, type VenueMarks } from '../../../checks/audit/venue-marks'
 import { clusterFolder, keptIn, lastTillFolder } from '../../../cluster/data-folder'
@@ -35,25 +35,25 @@ export async function belongsTo(
   const terminalId = await kept.terminalId.read()
   if (terminalId === undefined) return undefined
   const record = venue.tills.find(till => till.terminalId === terminalId)
-  const ownKey = await publicKeyIn(ownDir, terminalId)
+  const ownKey = await kept.ticketKey
+    .read()
+    .then(key => key && createSigner(terminalId, key).publicKey)
+    .catch(() => undefined)
   if (record?.ticketKeys?.some(({ publicKey }) => publicKey === ownKey)) return true
+  const seen = await kept.clusterSeen.read()
+  // Two clusters of one venue can give the same number to different tills. The other one has already run in this cluster.
+  const isInUse = venue.clusterId !== undefined && record?.comparedWith === venue.clusterId
+  if (isInUse && record?.ticketKeys && seen && seen !== venue.clusterId) return false
 
   // The till, or its key, may be newer than the backup.
   const houseId = venue.houseId && (await venueOfJournal(ownDir, log))
   if (houseId && houseId === venue.houseId) return true
   // A venue gets a new id if it is restored from a backup below format version 5.
   if (houseId) return !record && (await hasSoldFor(venue, ownDir)) ? undefined : false
-  const seen = await kept.clusterSeen.read()
   if (seen && seen === venue.clusterId) return undefined
   if (seen && venue.tills.some(({ comparedWith }) => comparedWith === seen)) return true
   return ownKey && record?.ticketKeys ? false : undefined
 }
-
-const publicKeyIn = (ownDir: string, terminalId: string) =>
-  keptIn(ownDir)
-    .ticketKey.read()
-    .then(key => key && createSigner(terminalId, key).publicKey)
-    .catch(() => undefined)
 
 async function venueOfJournal(ownDir: string, log: Log): Promise<string | undefined> {
   for await (const { houseId } of openChangeJournal(ownDir, 'till', log).lastLines()) return houseId
@@ -104,6 +104,17 @@ export async function tillFolderFor(
   return belongs === false ? undefined : last
 }
 
+/** A new till takes over the change journal of this computer's till whose number was given to another, and hands it in. */
+async function inheritJournals(venue: VenueIdentity, { dataDir, log }: IdentityFolders, heir: string) {
+  if (!venue.houseId || (await keptIn(join(dataDir, heir)).terminalId.read())) return
+  for (const folder of await tillFoldersIn(dataDir)) {
+    const ownDir = join(dataDir, folder)
+    if (folder === heir || (await venueOfJournal(ownDir, log)) !== venue.houseId) continue
+    if ((await belongsTo(venue, ownDir, log).catch(() => undefined)) === false)
+      await cp(join(ownDir, 'changes'), join(dataDir, heir, 'changes'), { recursive: true })
+  }
+}
+
 /**
  * Chooses where the till keeps its files for this cluster's venue, and records the choice for commands. A computer that
  * rejoins its venue continues as the till that it was, unless another computer has that number, as the original of a
@@ -120,17 +131,14 @@ export async function chooseOwnDir(
   const [marks, { clusterId }] = await Promise.all([readVenueMarks(connection), readRestoreEpoch(connection)])
   async function isTaken(ownDir: string): Promise<boolean> {
     const terminalId = (await keptIn(ownDir).terminalId.read()) ?? ''
-    const { comparedWith, ticketKeys } = marks.tills.find(till => till.terminalId === terminalId) ?? {}
-    const ownKey = await publicKeyIn(ownDir, terminalId)
-    // Two clusters of one venue can give the same number to different tills.
-    const isAnother = comparedWith === clusterId && ticketKeys?.every(({ publicKey }) => publicKey !== ownKey)
-    return isAnother || elsewhere.includes(terminalId) || isRunning(connection, terminalId)
+    return elsewhere.includes(terminalId) || isRunning(connection, terminalId)
   }
   const last = await lastTillFolder(dataDir, folder)
   // Without a subfolder, this computer has not joined another.
   const chosen =
     (await tillFolderFor({ ...marks, clusterId }, folders, folder ? isTaken : undefined)) ??
     clusterFolder(clusterId, connection.namespace, last)
+  await inheritJournals({ ...marks, clusterId }, folders, chosen)
   if (chosen !== last) {
     const { tillFolders } = keptIn(dataDir)
     await tillFolders.write({ ...(await tillFolders.read()), [folder]: chosen })

@@ -1,8 +1,10 @@
 import { isAwaited } from '#shared/backups/awaited'
+import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
 import { put, unchanged } from '../cluster/etcd/txn'
 import { keyspace, prefixEnd, type RestoreEpoch, type StoredTerminal } from '../data/keyspace'
 import { restoreEpochIn } from '../data/replica'
+import { instantOf } from '../platform/clock'
 import type { Actor } from './audit-log'
 import { editTill } from './till-record'
 import type { Uses } from './uses'
@@ -99,6 +101,26 @@ export async function giveUpTill(
       detail: {},
     }
   })
+}
+
+/**
+ * Stops waiting for a till whose access has been revoked, and for the terminals that it hosts, now and after every
+ * restore. If its journal is already missing, its printed documents are due, as for any till that is written off.
+ */
+export async function retireTill(
+  options: Uses<'connection' | 'replica' | 'auditLog' | 'clock'>,
+  by: Actor,
+  terminalId: string | undefined,
+): Promise<void> {
+  const { tills, since } = await readTills(options)
+  const own = tills.map(({ till }) => till).filter(till => (till.hostedBy ?? till.terminalId) === terminalId)
+  if (terminalId && own.some(till => isAwaited(till, since.clusterId)))
+    await giveUpTill(options, by, { operationId: newId(), terminalId })
+  for (const one of own)
+    await editTill(options, by, one, till => ({
+      value: { ...till, comparedWith: undefined, revokedAt: instantOf(options.clock) },
+      unrecorded: true,
+    }))
 }
 
 /** Dismisses the reminder to re-enter an abandoned till's printed documents. @throws Refusal as `editTill` does */

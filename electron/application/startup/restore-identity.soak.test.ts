@@ -14,6 +14,7 @@ import { keyspace, defaultNamespace as namespace, restoreEpochKey } from '../../
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import { answerOf } from '../../tools/testing/cli'
 import { closeWith, openShift } from '../../tools/testing/drawer-venue'
+import { firstOf } from '../../tools/testing/foyer'
 import { type LaunchedApp, launchApp } from '../../tools/testing/launched-app'
 import { quietLog as log } from '../../tools/testing/log'
 import { sellSeat, shopOrder, step } from '../../tools/testing/restored-trade'
@@ -209,6 +210,45 @@ it('stays T01, with its later sales and its API, when it founded the venue and r
   const ordered = await programAt(await serveApi(rejoined.page), key)('POST /orders', shopOrder)
   expect(ordered.body).toMatchObject({ number: 'T02-000003' })
   expect(await audited(successor)).toMatchObject({ orders: 5, violations: [] })
+})
+
+it('waits for no revoked till, even if only a late journal knows of the revocation', async () => {
+  const first = await startVenue('Odeon')
+  const second = await invited(first, 'second')
+  await programAt(await serveApi(second.page), await makeKey(first.page, 'sell'))('POST /orders', shopOrder)
+  const compared = () => withKeys(first, async keys => (await keys.get('terminal:T03'))?.value)
+  await expect.poll(compared, untilRecovered).toContain('comparedWith')
+  const earlier = await backUp(first, 'earlier.db')
+  await stop(second)
+  const { tills } = await firstOf(first.page.invitations.state())
+  await first.page.invitations.revoke({ id: tills.find(till => till.invited)?.invited?.id ?? '' })
+  await restore(first, await backUp(first, 'later.db'), { awaited: [] })
+  await restore(first, earlier, { awaited: [] })
+  await stop(first)
+
+  const successor = await start('new')
+  await restore(successor, earlier, { awaited: ['T01', 'T02'] })
+  await invited(successor, 'Odeon')
+  await expect.poll(() => missingAt(successor), untilRecovered).toMatchObject({ sales: [], tills: [] })
+  expect(await missingAt(successor)).not.toHaveProperty('toReenter')
+})
+
+it('becomes a new till, and still brings its sales, when another cluster of the venue has used its number', async () => {
+  const dead = await startVenue('Odeon')
+  const backup = await backUp(dead, 'house.db')
+  await stop(dead)
+  const spare = await start('spare')
+  await restore(spare, backup, {})
+  const { orderId, terminalId } = await sellSeat(spare, 1)
+  await stop(spare)
+  const kept = await start('kept')
+  await restore(kept, backup, {})
+  expect(await sellSeat(kept, 2)).toMatchObject({ terminalId })
+
+  const rejoined = await invited(kept, 'spare')
+  expect(await rejoined.page.system.welcome()).not.toMatchObject({ terminalId })
+  await expect.poll(() => missingAt(kept), untilRecovered).toMatchObject({ sales: [{ orderId }] })
+  expect(await audited(kept)).toMatchObject({ violations: [] })
 })
 
 it('identifies a different venue, writes none of this venue’s data to it, and can switch back', async () => {

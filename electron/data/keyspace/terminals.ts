@@ -65,6 +65,8 @@ export const terminal = aggregate(
      * till off.
      */
     comparedWith: z.string().optional(),
+    /** When the access of the till's computer was revoked. Cleared when the till is invited again and compares its journal. */
+    revokedAt: instant.optional(),
     /**
      * The restore epoch in which the till's last numbers were read from printed documents instead of its journal. If
      * there is no epoch, this identifies the cluster.

@@ -1,5 +1,6 @@
 import { backgroundJob } from '../../cluster/background-job'
 import { keptIn } from '../../cluster/data-folder'
+import { retireTill } from '../../terminal/absent-tills'
 import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
@@ -28,6 +29,18 @@ export const computersCapability = capability({
           const { nodeAgent, runBy } = computer.home
           await nodeAgent?.ask('describe', { till, name: replica.state.terminals.get(till)?.name ?? till })
           if (nodeAgent || runBy === 'inviting-till') await rememberManagers()
+        },
+      }),
+      // The roster survives a restore, and also lists the computers that an earlier release revoked.
+      backgroundJob(terminal, {
+        name: 'revoked-tills',
+        does: 'stop waiting for the tills of revoked computers',
+        everyMs: 2_000,
+        async work() {
+          const { terminals, presences } = replica.state
+          for (const { till: revoked = '' } of computer.home.nodeAgent?.state().house.shutOut ?? [])
+            if (terminals.get(revoked)?.comparedWith !== undefined && !presences.has(revoked))
+              await retireTill(terminal, { username: till }, revoked)
         },
       }),
     ]

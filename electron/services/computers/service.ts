@@ -7,6 +7,7 @@ import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { refused, requireNodeAgent } from '../../cluster/node-agent'
 import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
+import { retireTill } from '../../terminal/absent-tills'
 import type { Terminal } from '../../terminal/capability'
 import { takeTurn } from '../../terminal/cluster-turn'
 import type { Home } from '../../terminal/home'
@@ -17,6 +18,8 @@ import { revokeTicketKey } from '../codes'
 import { addressNear, type InvitationService } from '../tills'
 
 const drillsWithinMs = 60_000
+/** A revocation needs no quorum. Without one, the `revoked-tills` job retires the till later. */
+const leftToJob = () => {}
 
 /** Passes an admin's decisions on to the node agent, and records them in the audit trail. */
 export function createComputers(
@@ -58,10 +61,11 @@ export function createComputers(
     },
 
     async replace(by, { id }) {
-      const { name, keepsData, address } = known(id)
+      const { name, till, keepsData, address } = known(id)
       await nodeAgent().ask('strike', { id, isStolen: false })
       record(by, { action: 'computer-replaced', detail: { name } })
       await invitations.invite(by, { address: addressNear(address), keepsData })
+      await retireTill(terminal, by, till).catch(leftToJob)
     },
 
     async reportStolen(by, { id }) {
@@ -76,6 +80,7 @@ export function createComputers(
           // The stolen computer may have been the leader.
           await untilAnswered(() => revokeTicketKey(terminal, by, step), { signal })
         }
+      await retireTill(terminal, by, till).catch(leftToJob)
     },
 
     async drill(by, { id }) {

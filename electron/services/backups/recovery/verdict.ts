@@ -11,6 +11,7 @@ import {
   originalsOf,
   positionOf,
 } from '../changes/change'
+import { keepingRevocations } from './revocations'
 
 const { recovered, audit, gift } = keyspace
 
@@ -38,7 +39,9 @@ export function verdictOn(change: JournalledChange, found: RecoverySnapshot): Re
   const trail = those('trail')
   const own = those('alone', 'with-trail')
   // In the first round there are no new changes yet, so the journal's value is the newest.
-  const newest = those('newest').filter(write => !restoreEpoch.outcome || isAsFound(write))
+  const newest = those('newest').flatMap(write =>
+    keepingRevocations(write, keys.get(write.key), !restoreEpoch.outcome || isAsFound(write)),
+  )
   const fitsTrail = trail.every(isAsFound)
   const fits = hasPlaces && own.every(isAsFound)
   const standsAlone = those('with-trail').length === 0

@@ -85,7 +85,11 @@ export function keepLostSales(options: KeepLostSalesOptions): BackgroundJob {
     signal.throwIfAborted()
     noted = seen.write(clusterId)
     await noted
-    const done = keyspace.terminal.encode({ ...keyspace.terminal.edit(kv), comparedWith: clusterId })
+    const done = keyspace.terminal.encode({
+      ...keyspace.terminal.edit(kv),
+      comparedWith: clusterId,
+      revokedAt: undefined,
+    })
     const { succeeded } = await connection.txn({
       compare: [unchanged(ownKey, kv.modRevision)],
       success: [put(ownKey, done)],

@@ -41,7 +41,7 @@ beforeEach(async () => {
       kept = next
     },
   }
-  const { replica, auditLog } = await venue.start('T01')
+  const { connection, replica, auditLog } = await venue.start('T01')
   const { namespace, cluster } = venue
   const unasked = () => Promise.reject(new Error('not asked for'))
   invitations = createInvitations({
@@ -53,6 +53,7 @@ beforeEach(async () => {
     store,
     namespace,
     terminalId: 'T01',
+    connection,
     replica,
     auditLog,
     clock,

@@ -7,6 +7,7 @@ import { openGateway } from '../../../cluster/etcd/gateway'
 import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
 import { releaseFormatVersion } from '../../../data/keyspace'
 import { type ObservableState, toldState, venueFormatVersion } from '../../../data/replica'
+import { retireTill } from '../../../terminal/absent-tills'
 import type { Computer } from '../../../terminal/computer'
 import { olderTills } from '../../../terminal/format-version'
 import type { Home } from '../../../terminal/home'
@@ -42,7 +43,7 @@ interface InvitationRequest {
 const farewellMs = 2_000
 
 interface InvitationsOptions
-  extends Uses<'terminalId' | 'replica' | 'auditLog' | 'clock' | 'log'>,
+  extends Uses<'connection' | 'terminalId' | 'replica' | 'auditLog' | 'clock' | 'log'>,
     RecordsLater,
     Pick<Computer, 'share' | 'stepDown'> {
   home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }
@@ -220,6 +221,8 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
         note(username, { action: 'till-revoked', detail: { folder } })
         listening.cutOffUninvited()
         listening.listenIn(farewellMs)
+        const till = [...replica.state.terminals.values()].find(({ folderId }) => folderId === id)
+        await retireTill(options, { username }, till?.terminalId)
       }),
 
     async close() {

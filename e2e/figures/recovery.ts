@@ -20,6 +20,7 @@ const admin = { username: 'ines', password: 'a long password' }
 
 /** Two tills on three nodes make a thousand sales after a backup, and the first till then restores that backup. */
 export async function measureRecovery(say: (line: string) => void): Promise<Figure[]> {
+  process.env.TICKETCD_DISCOVERY = 'off'
   const running = new Running()
   try {
     const dataDir = await mkdtemp(join(tmpdir(), 'box-office-recovery-'))

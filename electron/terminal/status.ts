@@ -34,6 +34,7 @@ export interface StatusBoard {
   disk(fault: DiskPhase | undefined): void
   recovering(isUnderWay: boolean): void
   makingRoom(isUnderWay: boolean): void
+  secondCluster(heard: TerminalStatus['secondCluster']): void
   /**
    * What the host should do after the last window is closed. A till that runs the nodes opens another window to ask for
    * confirmation. If that window is closed without an answer, the till keeps running in the background. The kiosk never
@@ -148,6 +149,11 @@ export function createStatusBoard(clock: Clock): StatusBoard {
       look()
     },
     makingRoom: isUnderWay => set({ isMakingRoom: isUnderWay || undefined }),
+    secondCluster(secondCluster) {
+      if (JSON.stringify(secondCluster) === JSON.stringify(status.secondCluster)) return
+      set({ secondCluster })
+      look()
+    },
     afterLastWindow(isForAudience) {
       const others = sellingByUs()
       if (!others) return 'end'
@@ -201,7 +207,7 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         const isFresh = ofCluster === 'selling' || ofCluster === 'electing'
         // A full disk also stops the nodes on it, so that fault takes priority. Recovery needs a cluster that accepts
         // writes.
-        const waits = isRecovering && (isFresh || ofCluster === 'stale')
+        const waits = (isRecovering || status.secondCluster?.isStopped) && (isFresh || ofCluster === 'stale')
         const phase = diskFault ?? (waits ? 'recovering' : ofCluster)
         const confirmMs = confirmations.nowMs
         set({

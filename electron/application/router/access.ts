@@ -4,6 +4,7 @@ import { type RouterOptions, running } from './services'
 import { isUnlocked } from './standstill'
 
 export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'access'> => {
+  const hasGivenWay = () => options.status.current.secondCluster?.needsCode === true
   /**
    * While the cluster rejects this till, no one can sign in, so anyone at the till is allowed to connect it to another
    * cluster. The computer's owner could do the same with command-line flags.
@@ -11,7 +12,8 @@ export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'a
   const access = base.access.use(({ context, next }) => {
     const stop = options.standstill.topology().stop?.is
     const isKeptOut = options.status.current.phase === 'kept-out' || stop === 'shut-out' || stop === 'clone'
-    const isOpen = isKeptOut || isUnlocked(context, options) || running(options).welcome().empty
+    const isOpen =
+      isKeptOut || hasGivenWay() || isUnlocked(context, options) || running(options).welcome().empty
     if (!isOpen) signedInAs(context, 'admin')
     return next()
   })
@@ -21,7 +23,7 @@ export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'a
       nodes: await options.access.test(input.access, input.isEdit),
     })),
     save: access.save.handler(({ input }) => options.access.save(input.access, input.isEdit)),
-    join: access.join.handler(({ input }) => options.access.join(input.code)),
+    join: access.join.handler(({ input }) => options.access.join(input.code, { hasGivenWay: hasGivenWay() })),
     forget: access.forget.handler(async () => {
       await options.access.forget()
       return {}

@@ -7,6 +7,7 @@ import type { NodeAgent } from '../../cluster/node-agent'
 import type { ObservableState } from '../../data/replica'
 import type { Log } from '../../platform/logging/log'
 import type { Rescue, Restorer } from '../../services/backups/rescue'
+import type { SecondClusterWatch } from '../../services/computers/second-cluster'
 import type { SavedPacks } from '../../services/packs'
 import type { TillAccessService } from '../../services/tills/access'
 import type { StatusBoard } from '../../terminal/status'
@@ -46,6 +47,8 @@ export interface StandstillService {
   /** @throws Refusal `COMPUTERS_REFUSED`, `SIGN_IN_PAUSED` */
   checkManager(given: { username: string; password: string }): Promise<void>
   takeOver(by: string): Promise<void>
+  vouch: SecondClusterWatch['vouch']
+  chooseCluster: SecondClusterWatch['choose']
   restorer(): Promise<Restorer>
   packs(): Promise<SavedPacks>
 }

@@ -13,6 +13,7 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
   base.session.router({
     signIn: base.session.signIn.handler(async ({ input, context }) => {
       const session = await usersOf(context, options).signIn(input.username, input.password)
+      if (!context.session.practice) options.standstill.vouch(input)
       context.session.token = session.token
       return { ...session, user: context.session.practice?.limit(session.user) ?? session.user }
     }),
@@ -45,6 +46,7 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
     changePassword: base.session.changePassword.handler(async ({ input, context }) => {
       const { token = '' } = context.session
       await running(options).users.changePassword(token, signedIn(context), input)
+      options.standstill.vouch({ username: signedIn(context).username, password: input.password })
       return {}
     }),
     setLanguage: base.session.setLanguage.handler(async ({ input, context }) => {
@@ -54,6 +56,7 @@ export const sessionRoutes = (base: Base, options: RouterOptions): Implemented<'
     setUp: base.session.setUp.handler(async ({ input, context }) => {
       const session = await running(options).users.setUp(input)
       await running(options).settings.raiseFor(session.user, 'changes')
+      options.standstill.vouch(input)
       context.session.token = session.token
       return session
     }),

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Topology } from '#shared/computers/topology'
 import { Refusal } from '#shared/contract/refusals'
 import { isDown } from '#shared/packs/pack'
-import { refused, requireNodeAgent } from '../../cluster/node-agent'
+import { requireNodeAgent } from '../../cluster/node-agent'
 import { type Base, type Implemented, signedInAs } from './base'
 import type { RouterPage } from './page'
 import type { RouterOptions } from './services'
@@ -56,8 +56,9 @@ export function standstillRoutes(base: Base, options: RouterOptions): Implemente
       context.session.unlocked = { username: input.username, until: performance.now() + unlockedForMs }
       return {}
     }),
-    chooseCluster: base.standstill.chooseCluster.handler(() => {
-      throw refused('no-second-cluster')
+    chooseCluster: base.standstill.chooseCluster.handler(async ({ input }) => {
+      await options.standstill.chooseCluster(input)
+      return {}
     }),
     takeOver: base.standstill.takeOver.handler(async ({ context }) => {
       const by = managerAt(context)

@@ -47,6 +47,7 @@ export function createApp(options: AppOptions): App {
     beginLife({
       ...given,
       restart,
+      startAsSaved: () => startAgain(asSaved),
       startAgain: () => startAgain(async () => ({ ...given, ...life.access.inUse() })),
     })
   let life = begin(options)
@@ -137,6 +138,8 @@ export function createApp(options: AppOptions): App {
       await Promise.race([life.ready, pause(startsWithinMs, undefined, { ref: false })])
       return running(life).invitations.codeFor(by, wanted)
     },
+    secondCluster: async () => life.status.current.secondCluster ?? null,
+    chooseCluster: choice => life.standstill.chooseCluster(choice),
     endWanted,
     endpoints,
     ready,
@@ -149,4 +152,4 @@ export function createApp(options: AppOptions): App {
   }
 }
 
-const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined, nodeAgent: undefined }
+const unsaid = { namespace: undefined, credentials: undefined, hosts: undefined, keeper: undefined }

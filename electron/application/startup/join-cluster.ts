@@ -4,7 +4,7 @@ import { newId } from '#shared/base/ids'
 import { coded } from '#shared/languages/coded'
 import { keptIn, lastTillFolder } from '../../cluster/data-folder'
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
-import { isFull } from '../../cluster/etcd/model'
+import { ClusterFailure, type Connection, isFull } from '../../cluster/etcd/model'
 import { createReplica } from '../../data/replica'
 import type { Clock } from '../../platform/clock'
 import { mkdir } from '../../platform/os/file-system'
@@ -116,7 +116,7 @@ export async function joinCluster(
   const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
-  const guarded = withinFormatVersion(recovery.connection, replica)
+  const guarded = withinFormatVersion(unlessStopped(recovery.connection, status), replica)
   const dateWatch = running.add(watchDate({ ...own, connection: guarded }))
   dateWatch.begin()
   // Jobs that run only at start-up would otherwise always be a day behind.
@@ -135,4 +135,13 @@ export async function joinCluster(
     patience,
     recovery,
   }
+}
+
+/** A till whose cluster has given way to a second cluster writes nothing more, whether for its counter, kiosk or API. */
+function unlessStopped(connection: Connection, status: StatusBoard): Connection {
+  const txn: Connection['txn'] = (...sent) =>
+    status.current.secondCluster?.isStopped
+      ? Promise.reject(new ClusterFailure('unavailable', 'This cluster has given way', 'recovering'))
+      : connection.txn(...sent)
+  return Object.create(connection, { txn: { value: txn } })
 }

@@ -3,8 +3,10 @@ import { LocalClusterFailure, type LocalClusterReason } from '../../cluster/etcd
 import { systemClock } from '../../platform/clock'
 import { cliCommand } from '../../platform/installation'
 import type { Rescue } from '../../services/backups/rescue'
+import type { SecondClusterWatch } from '../../services/computers/second-cluster'
 import type { TillAccessService } from '../../services/tills/access'
-import type { Computer } from '../../terminal/computer'
+import { listenToNeighbours } from '../../terminal/discovery/neighbours'
+import { isDiscoveryOn } from '../../terminal/discovery/sockets'
 import type { Home } from '../../terminal/home'
 import { unlessAborted } from '../../terminal/patience'
 import { Running } from '../../terminal/running'
@@ -16,6 +18,7 @@ import { type KeptOfflineServices, keepOfflineServices } from './keep-offline-se
 import { openAccess } from './open-access'
 import { openStandstill } from './open-standstill'
 import type { AppOptions } from './options'
+import type { Restarts } from './start-terminal'
 import { createTraining } from './training'
 
 /** One run of a terminal, from its start until it stops or is restarted on another cluster. */
@@ -49,7 +52,7 @@ function loadAhead(): void {
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
-export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'startAgain'>): AppLifecycle {
+export function beginLife(options: AppOptions & Restarts): AppLifecycle {
   const { clock = systemClock, onCluster = () => {}, log } = options
   const running = new Running()
   const status = running.add(createStatusBoard(clock))
@@ -57,6 +60,13 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   let services: Services | undefined
   let rescue: Rescue | undefined
   let home: Home | undefined
+  let watch: SecondClusterWatch | undefined
+  const discovery = isDiscoveryOn() && {
+    neighbours: running.add(listenToNeighbours(log)),
+    onWatch: (opened: SecondClusterWatch) => {
+      watch = opened
+    },
+  }
   const access = running.add(
     openAccess(
       options,
@@ -67,6 +77,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
   const standstill = openStandstill(options, {
     home: () => home,
     services: () => services,
+    watch: () => watch,
     status,
     clock,
     running,
@@ -101,7 +112,7 @@ export function beginLife(options: AppOptions & Pick<Computer, 'restart' | 'star
     home = found
     const parts = { clock, status, access, offlineServices, cluster: found, signal: closing.signal }
     const { startTerminal } = await loadTerminal()
-    services = await startTerminal({ ...options, ...parts }, running)
+    services = await startTerminal({ ...options, ...parts, discovery }, running)
   })
   ready.catch((error: unknown) => {
     if (closing.signal.aborted) return

@@ -1,6 +1,8 @@
 import { keptIn } from '../../cluster/data-folder'
+import { refused } from '../../cluster/node-agent'
 import type { Clock } from '../../platform/clock'
 import type { Restorer } from '../../services/backups/rescue'
+import type { SecondClusterWatch } from '../../services/computers/second-cluster'
 import { type ComputerContext, topologyOf } from '../../services/computers/topology'
 import { addressNear } from '../../services/tills/invitations/own-addresses'
 import type { Home } from '../../terminal/home'
@@ -14,6 +16,8 @@ interface StandstillDependencies {
   /** Undefined until the cluster is found. */
   home(): Home | undefined
   services(): Services | undefined
+  /** Undefined until the till has read its venue, or if discovery is off. */
+  watch(): SecondClusterWatch | undefined
   status: StatusBoard
   clock: Clock
   running: Running
@@ -22,7 +26,7 @@ interface StandstillDependencies {
 /** The operations that a till offers while its venue is unreachable. Most are loaded on demand. */
 export function openStandstill(
   options: AppOptions,
-  { home, services, status, clock, running }: StandstillDependencies,
+  { home, services, watch, status, clock, running }: StandstillDependencies,
 ): StandstillService {
   const nodeAgent = () => home()?.nodeAgent
   let restorer: Promise<Restorer> | undefined
@@ -58,6 +62,8 @@ export function openStandstill(
       const { takeOver } = await import('../../services/computers/take-over')
       await takeOver(nodeAgent(), { by, seen: services()?.replica.state.revision, clock })
     },
+    vouch: user => watch()?.vouch(user),
+    chooseCluster: choice => watch()?.choose(choice) ?? Promise.reject(refused('no-second-cluster')),
     restorer() {
       restorer ??= import('./open-rescue').then(async ({ openRestorer }) =>
         running.add(await openRestorer(options, clock, nodeAgent)),

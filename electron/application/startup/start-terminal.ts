@@ -1,10 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ServerSettings } from '#shared/api/venue-server'
+import { Refusal } from '#shared/contract/refusals'
 import { watchHealth } from '../../cluster/etcd/health'
 import type { OpenSites } from '../../services/api'
 import type { Site } from '../../services/api/server'
 import type { Recovery } from '../../services/backups'
+import { type SecondClusterWatch, watchForSecondCluster } from '../../services/computers/second-cluster'
+import type { InvitationService } from '../../services/tills'
+import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
+import type { Neighbours } from '../../terminal/discovery/neighbours'
 import { watchDisk } from '../../terminal/own-disk'
 import type { Running } from '../../terminal/running'
 import { startCapabilities } from '../../terminal/start'
@@ -15,16 +20,24 @@ import type { KeptOfflineServices } from './keep-offline-services'
 import type { AppOptions } from './options'
 import { moveIn, shareVenue } from './shared-home'
 
+export interface Restarts extends Pick<Computer, 'restart' | 'startAgain'> {
+  /** Like `startAgain`, but with the cluster that is now saved in the data folder. */
+  startAsSaved(): void
+}
+
+interface CounterOptions extends Omit<TerminalOptions, 'startAgain'>, Restarts {
+  offlineServices: KeptOfflineServices
+  discovery: false | { neighbours: Neighbours; onWatch(watch: SecondClusterWatch): void }
+}
+
 /** Starts the counter with all capabilities. Each part that is started is added to `running`. */
-export async function startTerminal(
-  options: TerminalOptions &
-    Pick<Computer, 'restart' | 'startAgain'> & { offlineServices: KeptOfflineServices },
-  running: Running,
-): Promise<Services> {
+export async function startTerminal(options: CounterOptions, running: Running): Promise<Services> {
   const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options
   const home = options.cluster
   const terminal = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
+  let invitations: InvitationService | undefined
+  await untilFreeToSell(terminal, options, () => invitations)
   const health = running.add(
     watchHealth({ connection, nameOf: home.nameOf, computers: () => home.nodeAgent?.state().names }),
   )
@@ -47,6 +60,7 @@ export async function startTerminal(
   const counter = { ...terminal, ...offlineServices, computer, printers, secrets, openSites: sites }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
   const services = await starting
+  invitations = services.invitations
 
   status.attach({ health, replica, terminalId })
   running.add(watchDisk(terminal.ownDir, terminal.log, status.disk)).begin()
@@ -70,6 +84,29 @@ export async function startTerminal(
   })
   access.stay({ onShutOut: () => status.keptOut(), moveIn: joined => moveIn(joined, options, running) })
   return services
+}
+
+/** Starts watching for a second cluster of the venue, and waits while one keeps this till from selling. */
+async function untilFreeToSell(
+  terminal: Terminal,
+  { discovery, cluster: home, status, access, startAsSaved }: CounterOptions,
+  invitations: () => InvitationService | undefined,
+): Promise<void> {
+  if (!discovery) return
+  const watch = watchForSecondCluster(terminal, {
+    neighbours: discovery.neighbours,
+    home,
+    status,
+    invite: async (by, address) =>
+      (home.nodes ?? home.nodeAgent) && invitations()?.codeFor(by, { address, keepsData: false }),
+    async rejoin(code) {
+      if (!(await access.join(code, { hasGivenWay: true })).saved)
+        throw new Refusal('INVITATION_UNUSABLE', { reason: 'silent' })
+      startAsSaved()
+    },
+  })
+  discovery.onWatch(terminal.running.add(watch))
+  await watch.untilFree()
 }
 
 async function showRecoveries({ isUnderWay }: Recovery, { status, signal }: TerminalOptions): Promise<void> {

@@ -22,7 +22,7 @@ describe.skipIf(!mayMakeNetworks())(
     it('joins through a one-way firewall, fails over, and recovers the changes that the old primary made alone', async () => {
       using site = new Site()
       const office = await openVenueAt(site.add('office'))
-      expect(office.plug.packetsSent()).toBe(0)
+      expect(office.plug.openPorts()).toEqual(['udp', 'udp'])
       office.plug.barCalls()
       const [foyer, code] = [site.add('foyer'), await office.invite('--keeps-data')]
       await foyer.switchOn('--join', code)

@@ -55,7 +55,7 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     },
   )
 
-  it('restore their own backup while signing in is impossible, and the old computer joins them', async () => {
+  it('restore their own backup while signing in is impossible, and the old computer waits until it is told to join them', async () => {
     using site = new Site()
     const office = await openVenueAt(site.add('office'))
     const hatch = await site.join('hatch', office, [])
@@ -71,6 +71,9 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     await rescue.restore({ folder: site.folder, name: 'backup.db' })
     await hatch.sell()
     await office.switchOn()
+    expect(await office.hearsSecondCluster()).toMatchObject({ isStopped: true })
+    await hatch.hearsSecondCluster()
+    await (await hatch.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
     await expect.poll(() => lackedAt(hatch, office), { timeout: 90_000 }).toEqual([])
     await office.sell()
     expect(await hatch.command('audit')).toMatchObject({ ok: true, orders: 6 })

@@ -45,6 +45,15 @@ export const terminal = aggregate(
         }),
       )
       .optional(),
+    /**
+     * The staff who have signed in here. Each signed the till's ticket key with `userKey`, which is derived from the
+     * password that has this `mark` (`passwordMark`). A second cluster of the venue trusts the till for that reason.
+     */
+    vouches: z
+      .array(
+        z.looseObject({ username: nameId, mark: z.string(), userKey: z.string(), signature: z.string() }),
+      )
+      .optional(),
     /** Default: `manual`. */
     cardDevice: answeredDeviceKind.optional(),
     /** The card terminal that the till controls. Use `cardDeviceOf` to read this field and `cardDevice`. */

@@ -53,6 +53,10 @@ export const installedCommands: CliCommands = {
     summary: 'fails over to this computer when the others are lost',
     load: async () => (await import('./computers/take-over')).takeOverCommand,
   },
+  'second-cluster': {
+    summary: 'shows a second cluster of this venue, or chooses which one to keep',
+    load: async () => (await import('./computers/second-cluster')).secondClusterCommand,
+  },
   'new-password': {
     summary: 'resets an admin’s forgotten password',
     load: async () => (await import('./new-password')).newPasswordCommand,
@@ -163,7 +167,7 @@ function commandNamed(name: string, commands: CliCommands): Promise<CliCommand |
 }
 
 function overview(commands: CliCommands): string {
-  const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(14)}${summary}`)
+  const lines = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(16)}${summary}`)
   return `${cliCommand()} COMMAND …\n\n${lines.join('\n')}\n\nFor help with a command: ${cliCommand()} help COMMAND\n\n${commonHelp}`
 }
 

@@ -108,8 +108,11 @@ async function launchIn(
     access = await accessInUse(dataDir, cluster, secrets)
   }
   let app: App | undefined
-  const commands = await serveOrders<Pick<App, 'invite'>>({
-    invite: wanted => app?.invite(wanted) ?? Promise.reject(new Refusal('STARTING', {})),
+  const starting = () => Promise.reject(new Refusal('STARTING', {}))
+  const commands = await serveOrders<Pick<App, 'invite' | 'secondCluster' | 'chooseCluster'>>({
+    invite: wanted => app?.invite(wanted) ?? starting(),
+    secondCluster: () => app?.secondCluster() ?? starting(),
+    chooseCluster: choice => app?.chooseCluster(choice) ?? starting(),
   })
   await folder.publish({ control: commands.address, isLoadingDemo: demo || undefined })
   return {

@@ -5,7 +5,7 @@ import { userRoutes } from './routes'
 import { createUsers } from './service'
 
 export { createPasswordKeeper } from './password-keeper'
-export { hashPassword, hashQuickly, passwordFits } from './passwords'
+export { hashPassword, hashQuickly, passwordFits, signingKeyOf } from './passwords'
 export type { Pins } from './pins'
 export type { UserService } from './service'
 export { createSignInPauses } from './sign-in-pauses'

@@ -57,7 +57,9 @@ export function openResponder(log: Log, respond: (asked: Challenge) => Promise<s
     const count = counts.get(address) ?? 0
     if (!asked || port === 0 || count >= responsesPerSecond) return
     counts.set(address, count + 1)
-    const packet = await respond(asked)
+    const packet = await respond(asked).catch((err: unknown) =>
+      log.debug({ 'event.action': 'challenge-unanswered', err }, 'could not respond to another till'),
+    )
     if (packet) socket.send(packet, port, address)
   })
   return {

@@ -1,12 +1,9 @@
 import { isIPv4 } from 'node:net'
-import { readRunning } from '../../../cluster/data-folder'
 import { startCommand } from '../../../platform/installation'
-import { callAt } from '../../../platform/processes/control'
 import { addressNear } from '../../../services/tills/invitations/own-addresses'
-import type { TillOrders } from '../../../terminal/till-orders'
 import { type CliCommand, CommandFailure } from '../command'
 import { commandActor } from '../trail'
-import { ownFolder } from './own-folder'
+import { callTill, ownFolder } from './own-folder'
 
 export const inviteCommand: CliCommand = {
   usage: '[--keeps-data] [--address IP]',
@@ -25,12 +22,7 @@ With --json the last line is {"code","ok"}.`,
     const address = String(values.address ?? addressNear(undefined))
     if (!isIPv4(address))
       throw new CommandFailure(`--address takes an address such as 192.168.1.20, not "${address}".`, 2)
-    const { control } = (await readRunning(dataDir)) ?? {}
-    if (!control)
-      throw new CommandFailure(
-        `The application is not running with ${dataDir}. Start it, then run invite again.`,
-      )
-    const till = await callAt<TillOrders>(control)
+    const till = await callTill('invite', dataDir)
     const wanted = { by: commandActor().username, address, keepsData: values['keeps-data'] === true }
     const code = await till.ask('invite', wanted).finally(till.close)
     io.err(`On the other computer, enter this code, or run: ${startCommand()} --join CODE`)

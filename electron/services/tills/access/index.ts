@@ -101,8 +101,8 @@ export function createAccess(options: {
   }
 
   /** Saves the connection details if at least one node admits this terminal and no node rules out the cluster. */
-  const save = async (given: NamespacedAccess): Promise<Saved> => {
-    expectFreeToLeave(topology())
+  const save = async (given: NamespacedAccess, leaving = topology): Promise<Saved> => {
+    expectFreeToLeave(leaving())
     const nodes = await testConnection(given)
     const id = nodes.find(({ problem }) => !problem)?.clusterId
     if (id === undefined || !isAdmitted(nodes)) return { saved: false, nodes }
@@ -135,13 +135,13 @@ export function createAccess(options: {
   }
 
   /** @returns undefined if the code was not issued by a node agent */
-  async function joinComputers(code: string) {
+  async function joinComputers(code: string, leaving = topology) {
     const read = readCode(code)
     if (!('invitation' in read)) return undefined
     const joined = await joinVenue(read.invitation, {
       ...options,
       keeper: inUse.keeper,
-      topology: topology(),
+      topology: leaving(),
     })
     if (joined && joined.keeper === inUse.keeper)
       await options.ownNodeAgent()?.ask('lookAt', read.invitation.address)
@@ -149,9 +149,9 @@ export function createAccess(options: {
   }
   const joinInviter = async (code: string) =>
     acceptInvitation(code, { folder: name, folderId: await folderId() })
-  const savePatiently = async (granted: NamespacedAccess): Promise<Saved> => {
+  const savePatiently = async (granted: NamespacedAccess, leaving: typeof topology): Promise<Saved> => {
     for (let tries = 1; ; tries++) {
-      const result = await save(granted)
+      const result = await save(granted, leaving)
       if (result.saved || tries === afterCode.tries) return result
       const problems = result.nodes.map(({ problem }) => problem?.code)
       log.warn({ 'event.action': 'join-unanswered', problems }, 'the inviting venue is not reachable yet')
@@ -179,12 +179,16 @@ export function createAccess(options: {
     save: (access: WantedAccess | undefined, isEdit?: boolean): Promise<Saved> =>
       save(wanted(access, isEdit)),
 
-    /** Accepts an invitation and saves the access that it grants. @throws Refusal `INVITATION_UNUSABLE` */
-    async join(code: string): Promise<Saved> {
+    /**
+     * Accepts an invitation and saves the access that it grants. A voting node may leave only if its cluster `hasGivenWay`.
+     * @throws Refusal `INVITATION_UNUSABLE`
+     */
+    async join(code: string, { hasGivenWay = false } = {}): Promise<Saved> {
+      const leaving = hasGivenWay ? () => undefined : topology
       if (isDeepStrictEqual(readCode(code), readCode(ownCode() ?? '')))
         throw new Refusal('INVITATION_UNUSABLE', { reason: 'own' })
-      const joined = await joinComputers(code)
-      if (!joined) return savePatiently(await joinInviter(code))
+      const joined = await joinComputers(code, leaving)
+      if (!joined) return savePatiently(await joinInviter(code), leaving)
       await queue.execute(() =>
         store.write(joined, joined.isSameTill ? folder : clusterFolder(joined.houseId)),
       )

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { newId } from '#shared/base/ids'
+import type { TerminalStatus } from '#shared/base/system-contract'
 import type { Topology } from '#shared/computers/topology'
 import type { TerminalClient } from '#shared/contract/index'
 import { readAccess } from '../../../cluster/data-folder'
@@ -46,8 +47,12 @@ export class Computer {
   }
 
   /** @returns the command's `--json` line. @throws the command's output if it exits with a non-zero status */
-  async command<Line>(...words: string[]): Promise<Line> {
+  command = <Line>(...words: string[]): Promise<Line> => this.commandGiven('', ...words)
+
+  /** Like `command`, with this text on its standard input. */
+  async commandGiven<Line>(input: string, ...words: string[]): Promise<Line> {
     const child = this.#spawn([...words, '--json'])
+    child.stdin.on('error', () => {}).end(input)
     const [out, said, [code]] = await Promise.all([
       text(child.stdout),
       text(child.stderr),
@@ -112,6 +117,15 @@ export class Computer {
     for await (const topology of await (await this.page()).standstill.topology()) return topology
     throw new Error('The feed has ended.')
   }
+
+  async status(): Promise<TerminalStatus> {
+    for await (const { value } of await (await this.page()).system.status({})) return value
+    throw new Error('The feed has ended.')
+  }
+
+  secondCluster = async () => (await this.status()).secondCluster
+
+  hearsSecondCluster = () => until(`${this.name} hears a second cluster`, this.secondCluster)
 
   sees(what: string, isSo: (topology: Topology) => unknown): Promise<Topology> {
     return until(`${this.name} sees ${what}`, async () => {

@@ -83,8 +83,9 @@ export class Plug {
     writeFileSync(`${etcOf(this.name)}/hosts`, `127.0.0.1 localhost\n${address} ${host}\n`)
   }
 
-  packetsSent = (): number =>
-    JSON.parse(ip(`-n ${this.name} -json -stats link show lan`))[0].stats64.tx.packets
+  /** The protocol of each socket that listens on more than loopback. */
+  openPorts = (): string[] =>
+    ip(`netns exec ${this.name} ss -H -l -n -t -u`, 'not src 127.0.0.0/8').match(/^\w+/gm) ?? []
 
   cut = () => void ip(`-n ${this.network.name} link set ${this.port} down`)
   mend = () => void ip(`-n ${this.network.name} link set ${this.port} up`)

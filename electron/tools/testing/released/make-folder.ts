@@ -151,6 +151,7 @@ async function sellInShifts(page: TerminalClient): Promise<void> {
   await page.drawers.open({ ...step(), drawer: 2, floatMinor: 50_00 })
 }
 
+process.env.TICKETCD_DISCOVERY = 'off'
 const dataDir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
 const app = createApp({ dataDir, nodes: 1, version, log })
 await app.ready

@@ -44,7 +44,7 @@ Close the application that uses the folder first. Afterwards, start the existing
 keeps its number.
 
 If this till used another computer's cluster, it runs the restored cluster itself from then on, and keeps its number and
-journals. The computer that used to host the venue joins this one when it learns of the restore.
+journals. If the computer that used to host the venue returns, an admin chooses between the two (see second-cluster).
 
 On a computer that does not store the venue's data, the command first listens for the venue on the local network, and refuses
 while it is running, because two clusters could sell the same seats.

@@ -38,6 +38,8 @@ Exit status: 0 every step passed; 1 a step failed; 2 usage error; ${interrupted}
   async run({ values, positionals, io, signal: ctrlC }) {
     if (positionals.length > 0)
       throw new CommandFailure(`self-test takes no arguments, not "${positionals[0]}".`, 2)
+    // The test's temporary venue stays off the network.
+    process.env.TICKETCD_DISCOVERY = 'off'
     const begunAt = performance.now()
     const ending = new AbortController()
     onStopSignal(() => ending.abort())

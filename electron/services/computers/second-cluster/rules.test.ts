@@ -9,7 +9,15 @@ import {
   unpackStatement,
 } from '../../../terminal/discovery/messages'
 import { isTrusted } from '../../../terminal/discovery/trust'
-import { choiceAfter, decisionIn, type Encounter, encounterOf, statusOf, textOf, tillsToInvite } from './rules'
+import {
+  choiceAfter,
+  decisionIn,
+  type Encounter,
+  encounterOf,
+  statusOf,
+  textOf,
+  tillsToInvite,
+} from './rules'
 import { newExchangeKey } from './sealing'
 
 const newKey = () => generateKeyPairSync('ed25519').privateKey
@@ -64,16 +72,19 @@ describe('a choice', () => {
     expect(adopted(keepB, 'of a later encounter')).toBeUndefined()
   })
 
-  it.each([true, false])('is cancelled by its opposite until an admin chooses again (keeps itself: %s)', keeps => {
-    const [ofA, ofB] = [chosen(at('a'), keeps), chosen(at('b'), keeps)]
-    for (const side of [at('a', ofA, ofB), at('b', ofB, ofA)]) {
-      expect(choiceAfter(side, side.cluster, admins)).toBe(side.choice)
-      expect(statusOf(side, false)).toMatchObject({ isStopped: false, choice: { state: 'contradicted' } })
-      expect(tillsToInvite(side)).toEqual([])
-    }
-    const again = chosen(at('a', ofA, ofB), keeps)
-    expect(choiceAfter(at('b', ofB, again), 'b', admins)).toEqual(again)
-  })
+  it.each([true, false])(
+    'is cancelled by its opposite until an admin chooses again (keeps itself: %s)',
+    keeps => {
+      const [ofA, ofB] = [chosen(at('a'), keeps), chosen(at('b'), keeps)]
+      for (const side of [at('a', ofA, ofB), at('b', ofB, ofA)]) {
+        expect(choiceAfter(side, side.cluster, admins)).toBe(side.choice)
+        expect(statusOf(side, false)).toMatchObject({ isStopped: false, choice: { state: 'contradicted' } })
+        expect(tillsToInvite(side)).toEqual([])
+      }
+      const again = chosen(at('a', ofA, ofB), keeps)
+      expect(choiceAfter(at('b', ofB, again), 'b', admins)).toEqual(again)
+    },
+  )
 
   it('is forgotten when the other cluster falls silent, even if a third responds', () => {
     expect(encounterOf('a', [till('b')], at('a', keepB))?.choice).toBe(keepB)

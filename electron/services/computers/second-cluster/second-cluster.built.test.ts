@@ -23,89 +23,102 @@ async function restoreOn(computer: Computer, backup: string): Promise<Computer> 
   return computer
 }
 
-describe.skipIf(!mayMakeNetworks())('a second cluster (needs network namespaces)', { timeout: 600_000 }, () => {
-  beforeAll(ensureBuilt)
+describe.skipIf(!mayMakeNetworks())(
+  'a second cluster (needs network namespaces)',
+  { timeout: 600_000 },
+  () => {
+    beforeAll(ensureBuilt)
 
-  it('holds an old computer that returns after a restore, until an admin chooses and its sales come back', async () => {
-    using site = new Site()
-    const office = await openVenueAt(site.add('office'))
-    const backup = await backUp(site, office)
-    await office.sell(1)
-    await office.shutDown()
-    const spare = await restoreOn(site.add('spare'), backup)
-    await spare.switchOn('--nodes', '1')
-    await spare.sell(2)
+    it('holds an old computer that returns after a restore, until an admin chooses and its sales come back', async () => {
+      using site = new Site()
+      const office = await openVenueAt(site.add('office'))
+      const backup = await backUp(site, office)
+      await office.sell(1)
+      await office.shutDown()
+      const spare = await restoreOn(site.add('spare'), backup)
+      await spare.switchOn('--nodes', '1')
+      await spare.sell(2)
 
-    await office.switchOn()
-    expect(await office.hearsSecondCluster()).toMatchObject({
-      tills: [{ host: 'spare', address: spare.plug.address }],
-      isSelling: true,
-      isStopped: true,
+      await office.switchOn()
+      expect(await office.hearsSecondCluster()).toMatchObject({
+        tills: [{ host: 'spare', address: spare.plug.address }],
+        isSelling: true,
+        isStopped: true,
+      })
+      expect(await spare.hearsSecondCluster()).toMatchObject({
+        tills: [{ terminalId: 'T01', host: 'office' }],
+        isSelling: false,
+        isStopped: false,
+      })
+      await expect(office.beginSale(2)()).rejects.toMatchObject({ code: 'STARTING' })
+      await spare.sell()
+
+      const { standstill } = await office.page()
+      await expect(
+        standstill.chooseCluster({ ...admin, password: 'a guess', keep: 'this' }),
+      ).rejects.toMatchObject({
+        code: 'SIGN_IN_FAILED',
+      })
+      await office.commandGiven(
+        `${admin.password}\n`,
+        'second-cluster',
+        '--keep',
+        'other',
+        '--admin',
+        admin.username,
+      )
+      await expect.poll(() => lackedAt(spare, office), patiently).toEqual([])
+      await office.sell()
+      expect((await (await office.page()).system.welcome()).terminalId).toBe('T01')
+      expect(await lackedAt(spare, office)).toEqual([])
+      await expect.poll(() => spare.secondCluster(), patiently).toBeUndefined()
+      expect(await spare.command('audit')).toMatchObject({ ok: true, orders: 5 })
     })
-    expect(await spare.hearsSecondCluster()).toMatchObject({
-      tills: [{ terminalId: 'T01', host: 'office' }],
-      isSelling: false,
-      isStopped: false,
+
+    it('stops neither of two selling clusters until an admin chooses, and can keep the older one', async () => {
+      using site = new Site()
+      const office = await openVenueAt(site.add('office'))
+      const spare = await restoreOn(site.add('spare'), await backUp(site, office))
+      office.plug.cut()
+      await spare.switchOn('--nodes', '1')
+      await spare.sell(1)
+      // The cluster that gives way has two computers, and its primary may not normally leave.
+      const bar = await site.join('bar', spare)
+      office.plug.mend()
+      for (const computer of [office, spare]) {
+        expect(await computer.hearsSecondCluster()).toMatchObject({ isStopped: false })
+        await computer.sell()
+      }
+
+      await (await office.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
+      await expect.poll(() => office.secondCluster(), patiently).toBeUndefined()
+      for (const computer of [spare, bar]) await computer.sell()
+      await expect.poll(() => lackedAt(office, spare, bar), patiently).toEqual([])
+      expect(await office.command('audit')).toMatchObject({ ok: true, orders: 7 })
     })
-    await expect(office.beginSale(2)()).rejects.toMatchObject({ code: 'STARTING' })
-    await spare.sell()
 
-    const { standstill } = await office.page()
-    await expect(standstill.chooseCluster({ ...admin, password: 'a guess', keep: 'this' })).rejects.toMatchObject({
-      code: 'SIGN_IN_FAILED',
+    it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
+      using site = new Site()
+      const [office] = await Promise.all([openVenueAt(site.add('office')), openVenueAt(site.add('stranger'))])
+      const foyer = await site.join('foyer', office)
+      const [backup, id] = [await backUp(site, office), await foyer.id()]
+      await foyer.shutDown()
+      await office.asAdmin(page => page.computers.replace({ id }))
+      await rm(join(foyer.dataDir, 'access.json'))
+      const intruders = await Promise.all([foyer, site.add('thief')].map(one => restoreOn(one, backup)))
+      for (const intruder of intruders) {
+        const { password } = await intruder.command<{ password: string }>('new-password')
+        await intruder.switchOn('--nodes', '1')
+        await intruder.hearsSecondCluster()
+        await (await intruder.page()).standstill.chooseCluster({ ...admin, password, keep: 'this' })
+        await until('it sells', async () => (await intruder.status()).phase === 'selling')
+      }
+
+      await office.shutDown()
+      await office.switchOn()
+      await office.sell()
+      await pause(3_000)
+      expect(await office.secondCluster()).toBeUndefined()
     })
-    await office.commandGiven(`${admin.password}\n`, 'second-cluster', '--keep', 'other', '--admin', admin.username)
-    await expect.poll(() => lackedAt(spare, office), patiently).toEqual([])
-    await office.sell()
-    expect((await (await office.page()).system.welcome()).terminalId).toBe('T01')
-    expect(await lackedAt(spare, office)).toEqual([])
-    await expect.poll(() => spare.secondCluster(), patiently).toBeUndefined()
-    expect(await spare.command('audit')).toMatchObject({ ok: true, orders: 5 })
-  })
-
-  it('stops neither of two selling clusters until an admin chooses, and can keep the older one', async () => {
-    using site = new Site()
-    const office = await openVenueAt(site.add('office'))
-    const spare = await restoreOn(site.add('spare'), await backUp(site, office))
-    office.plug.cut()
-    await spare.switchOn('--nodes', '1')
-    await spare.sell(1)
-    // The cluster that gives way has a node agent, whose only voting node may not normally leave.
-    await spare.invite('--keeps-data')
-    office.plug.mend()
-    for (const computer of [office, spare]) {
-      expect(await computer.hearsSecondCluster()).toMatchObject({ isStopped: false })
-      await computer.sell()
-    }
-
-    await (await office.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
-    await expect.poll(() => lackedAt(office, spare), patiently).toEqual([])
-    await spare.sell()
-    expect(await lackedAt(office, spare)).toEqual([])
-    expect(await office.command('audit')).toMatchObject({ ok: true, orders: 5 })
-  })
-
-  it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
-    using site = new Site()
-    const [office] = await Promise.all([openVenueAt(site.add('office')), openVenueAt(site.add('stranger'))])
-    const foyer = await site.join('foyer', office)
-    const [backup, id] = [await backUp(site, office), await foyer.id()]
-    await foyer.shutDown()
-    await office.asAdmin(page => page.computers.replace({ id }))
-    await rm(join(foyer.dataDir, 'access.json'))
-    const intruders = await Promise.all([foyer, site.add('thief')].map(one => restoreOn(one, backup)))
-    for (const intruder of intruders) {
-      const { password } = await intruder.command<{ password: string }>('new-password')
-      await intruder.switchOn('--nodes', '1')
-      await intruder.hearsSecondCluster()
-      await (await intruder.page()).standstill.chooseCluster({ ...admin, password, keep: 'this' })
-      await until('it sells', async () => (await intruder.status()).phase === 'selling')
-    }
-
-    await office.shutDown()
-    await office.switchOn()
-    await office.sell()
-    await pause(3_000)
-    expect(await office.secondCluster()).toBeUndefined()
-  })
-})
+  },
+)

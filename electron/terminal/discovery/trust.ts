@@ -4,7 +4,7 @@ import { isSigned, type Statement } from './messages'
 /** What a cluster or a backup knows about keys. */
 export interface KnownKeys {
   tills: readonly StoredTerminal[]
-  /** The tills whose computers have lost their access. */
+  /** The tills that the roster has revoked. Their records say so only once the cluster has a quorum. */
   revokedTills?: readonly string[]
   /** The public keys that belong to the current passwords of active staff. */
   userKeys?: ReadonlyMap<string, unknown>
@@ -15,10 +15,10 @@ export function isTrusted(
   { key, vouches }: Pick<Statement, 'key' | 'vouches'>,
   { tills, revokedTills = [], userKeys }: KnownKeys,
 ): boolean {
-  const verdicts = tills.flatMap(({ terminalId, hostedBy = terminalId, ticketKeys = [] }) =>
+  const verdicts = tills.flatMap(({ terminalId, hostedBy = terminalId, ticketKeys = [], revokedAt }) =>
     ticketKeys
       .filter(({ publicKey }) => publicKey === key)
-      .map(({ revokedAt }) => revokedAt === undefined && !revokedTills.includes(hostedBy)),
+      .map(listed => (listed.revokedAt ?? revokedAt) === undefined && !revokedTills.includes(hostedBy)),
   )
   if (verdicts.length > 0) return !verdicts.includes(false)
   return vouches.some(

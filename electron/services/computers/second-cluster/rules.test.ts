@@ -25,8 +25,17 @@ const [ines, thief] = [newKey(), newKey()]
 const admins = new Map([[publicHalfOf(ines), 'ines']])
 
 const till = (cluster: string, more: Partial<Heard> = {}): Heard => ({
-  ...{ nonce: '', venue: '', terminalId: 'T01', host: cluster, address: '', key: '', vouches: [] },
-  ...{ cluster, isSelling: true, exchangeKey: cluster, ...more },
+  nonce: '',
+  venue: '',
+  terminalId: 'T01',
+  host: cluster,
+  address: '',
+  key: '',
+  vouches: [],
+  cluster,
+  isSelling: true,
+  exchangeKey: cluster,
+  ...more,
 })
 /** What the only till of one cluster knows about the only till of the other. */
 const at = (cluster: 'a' | 'b', choice?: Encounter['choice'], theirs?: Heard['choice']): Encounter => {
@@ -107,6 +116,7 @@ describe('a response', () => {
     expect(isTrusted(vouchedBy(thief), none)).toBe(false)
     expect(isTrusted(vouchedBy(ines, 'another till’s key'), none)).toBe(false)
     expect(isTrusted(vouchedBy(ines), { tills: [record({ revokedAt: 'today' })], userKeys })).toBe(false)
+    expect(isTrusted(vouchedBy(ines), { tills: [{ ...record(), revokedAt: 'today' }], userKeys })).toBe(false)
     expect(isTrusted(vouchedBy(ines), { tills: [record()], revokedTills: ['T02'], userKeys })).toBe(false)
   })
 

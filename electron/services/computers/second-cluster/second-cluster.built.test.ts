@@ -7,6 +7,7 @@ import { admin, type Computer } from '../../../tools/testing/computers/computer'
 import { mayMakeNetworks } from '../../../tools/testing/computers/network'
 import { lackedAt, openVenueAt, Site } from '../../../tools/testing/computers/site'
 import { until } from '../../../tools/testing/computers/until'
+import { soaking } from '../../../tools/testing/seed'
 
 const patiently = { timeout: 120_000 }
 
@@ -75,27 +76,30 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await spare.command('audit')).toMatchObject({ ok: true, orders: 5 })
     })
 
-    it('stops neither of two selling clusters until an admin chooses, and can keep the older one', async () => {
-      using site = new Site()
-      const office = await openVenueAt(site.add('office'))
-      const spare = await restoreOn(site.add('spare'), await backUp(site, office))
-      office.plug.cut()
-      await spare.switchOn('--nodes', '1')
-      await spare.sell(1)
-      // The cluster that gives way has two computers, and its primary may not normally leave.
-      const bar = await site.join('bar', spare)
-      office.plug.mend()
-      for (const computer of [office, spare]) {
-        expect(await computer.hearsSecondCluster()).toMatchObject({ isStopped: false })
-        await computer.sell()
-      }
+    it.runIf(soaking)(
+      'stops neither of two selling clusters until an admin chooses, and can keep the older one',
+      async () => {
+        using site = new Site()
+        const office = await openVenueAt(site.add('office'))
+        const spare = await restoreOn(site.add('spare'), await backUp(site, office))
+        office.plug.cut()
+        await spare.switchOn('--nodes', '1')
+        await spare.sell(1)
+        // The cluster that gives way has two computers, and its primary may not normally leave.
+        const bar = await site.join('bar', spare)
+        office.plug.mend()
+        for (const computer of [office, spare]) {
+          expect(await computer.hearsSecondCluster()).toMatchObject({ isStopped: false })
+          await computer.sell()
+        }
 
-      await (await office.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
-      await expect.poll(() => office.secondCluster(), patiently).toBeUndefined()
-      for (const computer of [spare, bar]) await computer.sell()
-      await expect.poll(() => lackedAt(office, spare, bar), patiently).toEqual([])
-      expect(await office.command('audit')).toMatchObject({ ok: true, orders: 7 })
-    })
+        await (await office.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
+        await expect.poll(() => office.secondCluster(), patiently).toBeUndefined()
+        for (const computer of [spare, bar]) await computer.sell()
+        await expect.poll(() => lackedAt(office, spare, bar), patiently).toEqual([])
+        expect(await office.command('audit')).toMatchObject({ ok: true, orders: 7 })
+      },
+    )
 
     it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
       using site = new Site()

@@ -57,6 +57,7 @@ const tasks = {
       version: 'campaign',
       restart() {},
       startAgain() {},
+      startAsSaved() {},
     })
     await life.ready
     const settings = { reach: 'computer', port: 0, servesApi: true } as const

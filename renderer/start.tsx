@@ -7,11 +7,14 @@ import { tellDesktop } from './app/tell-desktop'
 import { followTerminal } from './sale/follow'
 import { pageTill } from './sale/page-till'
 import { startStores } from './stores/start'
+import { useTerminal } from './stores/terminal'
 import { hasAccess, terminal } from './transport'
+import { setClockOffset } from './ui/dates'
 import { ignoreStrayClicks } from './ui/stray-click'
 
 ignoreStrayClicks()
 followLanguage()
+useTerminal.subscribe(({ status }) => setClockOffset(status?.clockOffsetMs))
 tellDesktop()
 followTerminal(pageTill, terminal)
 if (hasAccess()) startStores(followFeeds)

@@ -2,6 +2,7 @@ import type { BackgroundJob } from '../cluster/background-job'
 import type { ClusterRetry } from './patience'
 import type { Running } from './running'
 import type { TerminalParts } from './uses'
+import type { VenueClock } from './venue-clock'
 
 /**
  * `counter` is the application's own terminal. A `training` terminal sells on a copy of the venue. A `test-copy` shows a
@@ -12,6 +13,7 @@ export type TerminalKind = 'counter' | 'training' | 'test-copy' | 'hosted'
 
 /** An enrolled terminal, which every capability receives when it starts. */
 export interface Terminal extends TerminalParts {
+  clock: VenueClock
   /** The folder with the terminal's files for this cluster. */
   ownDir: string
   /** Collects the resources to close when the terminal stops. */

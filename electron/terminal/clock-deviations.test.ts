@@ -1,53 +1,69 @@
 import { describe, expect, it } from 'vitest'
-import { deviationsOf, differencesAfter } from './clock-deviations'
+import { noVote, voteOn } from './clock-deviations'
 
-const nowMs = Date.parse('2031-05-01T20:00:00Z')
-const own = { terminalId: 'T01', nowMs }
-const shows = (clocks: Record<string, string>) =>
-  new Map(Object.entries(clocks).map(([terminalId, clock]) => [terminalId, { clock, beat: 1 }]))
+const dayMs = 86_400_000
 
-describe('the clocks of other terminals', () => {
-  it('are reported if they differ by more than a heartbeat’s age', () => {
-    const presences = shows({
-      T01: '2031-05-01T18:00:00Z',
-      T02: '2031-05-01T21:00:00Z',
-      T03: '2031-05-01T19:59:58Z',
-      T04: '2031-05-01T19:59:00.300Z',
+/** The vote at T01, whose own clock comes first. Each terminal has its own computer, unless `hosts` says otherwise. */
+const vote = (clocks: number[], { before = noVote, hosts = 'abcdef', passedMs = -dayMs / 2 } = {}) =>
+  voteOn(
+    clocks.map((aheadMs, n) => ({ terminalId: `T0${n + 1}`, host: hosts.charAt(n), aheadMs })),
+    before,
+    passedMs,
+  )
+
+describe('with a majority', () => {
+  it('outvotes the wrong clock, even if it is this terminal’s own', () => {
+    expect(vote([0, dayMs, 0])).toMatchObject({
+      offsetMs: 0,
+      deviations: [{ terminalId: 'T02', aheadMs: dayMs, isSure: true }],
     })
-    expect(differencesAfter([], new Set(presences.keys()), presences, own)).toEqual([
-      { terminalId: 'T02', aheadMs: 3_600_000 },
-      { terminalId: 'T04', aheadMs: -60_000 },
-    ])
+    expect(vote([0, -dayMs, -dayMs])).toMatchObject({
+      offsetMs: -dayMs,
+      deviations: [{ terminalId: 'T01', aheadMs: dayMs, isSure: true }],
+    })
   })
 
-  it('are forgotten once they are corrected or their terminal has left', () => {
-    const before = ['T02', 'T03', 'T04'].map(terminalId => ({ terminalId, aheadMs: 60_000 }))
-    const presences = shows({ T02: '2031-05-01T20:00:00Z', T04: '2031-05-01T21:00:00Z' })
-    expect(differencesAfter(before, new Set(['T02', 'T03']), presences, own)).toEqual([
-      { terminalId: 'T04', aheadMs: 60_000 },
-    ])
+  it('counts a computer once, however many terminals it hosts', () => {
+    expect(vote([0, 0, 0, dayMs, dayMs], { hosts: 'aaabc' }).offsetMs).toBe(dayMs)
+  })
+
+  it('tells computers with the same name apart by their clocks', () => {
+    expect(vote([0, dayMs, dayMs], { hosts: 'aaa' }).offsetMs).toBe(dayMs)
+  })
+
+  it('reports a small difference without correcting it, and ignores noise', () => {
+    expect(vote([0, 30_000, 32_000])).toMatchObject({ offsetMs: 0, deviations: [{ terminalId: 'T01' }] })
+    const before = vote([0, dayMs, dayMs])
+    expect(vote([0, dayMs - 2_000, dayMs], { before }).offsetMs).toBe(dayMs)
   })
 })
 
-describe('the wrong clock', () => {
-  const hour = 3_600_000
-  const ahead = (terminalId: string, aheadMs: number) => ({ terminalId, aheadMs })
-
-  it('is the one that disagrees with the majority, even if it is this terminal’s own', () => {
-    expect(deviationsOf([ahead('T02', hour)], ['T01', 'T02', 'T03'], 'T01')).toEqual([
-      { terminalId: 'T02', aheadMs: hour, isSure: true },
-    ])
-    // The same venue, as T02 sees it.
-    const others = [ahead('T01', -hour), ahead('T03', 2_000 - hour)]
-    expect(deviationsOf(others, ['T01', 'T02', 'T03'], 'T02')).toEqual([
-      { terminalId: 'T02', aheadMs: hour - 2_000, isSure: true },
-    ])
+describe('without a majority', () => {
+  it('takes the earlier of two clocks, and blames neither', () => {
+    expect(vote([0, dayMs])).toMatchObject({
+      offsetMs: 0,
+      deviations: [{ terminalId: 'T02', aheadMs: dayMs, isSure: false }],
+    })
+    expect(vote([0, -dayMs], { passedMs: -2 * dayMs }).offsetMs).toBe(-dayMs)
   })
 
-  it('cannot be identified when the clocks are evenly split', () => {
-    const differing = [ahead('T02', hour)]
-    const unsure = [{ terminalId: 'T02', aheadMs: hour, isSure: false }]
-    expect(deviationsOf(differing, ['T01', 'T02'], 'T01')).toEqual(unsure)
-    expect(deviationsOf([], ['T01'], 'T01')).toEqual([])
+  it('passes over a clock that is behind a time that the venue has reached', () => {
+    expect(vote([0, -dayMs]).offsetMs).toBe(0)
+    expect(vote([0, dayMs], { passedMs: dayMs / 2 }).offsetMs).toBe(dayMs)
+  })
+
+  it('does not change sides when the slow clock catches up with that time', () => {
+    expect(vote([0, -dayMs], { before: vote([0, -dayMs]), passedMs: -2 * dayMs }).offsetMs).toBe(0)
+  })
+
+  it('keeps the time that a majority has backed when computers are switched off', () => {
+    const before = vote([0, dayMs, dayMs])
+    expect(vote([0, dayMs], { before }).offsetMs).toBe(dayMs)
+    expect(vote([0], { before })).toMatchObject({ offsetMs: dayMs, deviations: [{ terminalId: 'T01' }] })
+  })
+
+  it('stops following a single other computer once that one is off', () => {
+    const before = vote([0, -dayMs], { passedMs: -2 * dayMs })
+    expect(vote([0], { before }).offsetMs).toBe(0)
   })
 })

@@ -1,60 +1,68 @@
 import type { TerminalStatus } from '#shared/base/system-contract'
-import type { ReplicaState } from '../data/replica'
 
 /** A heartbeat cannot reliably show a smaller clock difference. */
 const toleratedMs = 5_000
+/** Clocks that differ by less than this agree, and neither is corrected. */
+const sameTimeMs = 60_000
 
-/** How far a terminal's clock is ahead of this one's, in whole seconds; negative if it is behind. */
-export interface Ahead {
+export const isSameTime = (oneMs: number, otherMs: number): boolean => Math.abs(oneMs - otherMs) < sameTimeMs
+
+/** How far a terminal's clock is ahead of this computer's, in whole seconds; negative if it is behind. */
+export interface ClockReading {
   terminalId: string
+  host: string
   aheadMs: number
 }
 
-const byTerminal = (a: Ahead, b: Ahead) => (a.terminalId < b.terminalId ? -1 : 1)
+/** The outcome of comparing the running terminals' clocks. */
+export interface ClockVote {
+  /** How far the venue's time is ahead of this computer's clock. */
+  offsetMs: number
+  /** Whether a majority has backed that time, now or earlier. */
+  isBacked: boolean
+  deviations: TerminalStatus['clockDeviations']
+}
 
-/**
- * Which terminals' clocks differ from this one's. A heartbeat carries the time at which it was sent, so call this as soon
- * as it arrives.
- * @param changed the terminals whose heartbeats have just arrived
- */
-export function differencesAfter(
-  before: readonly Ahead[],
-  changed: ReadonlySet<string>,
-  presences: ReplicaState['presences'],
-  own: { terminalId: string; nowMs: number },
-): Ahead[] {
-  const kept = before.filter(({ terminalId }) => !changed.has(terminalId))
-  const seen = [...changed].flatMap(terminalId => {
-    const presence = presences.get(terminalId)
-    if (!presence || terminalId === own.terminalId) return []
-    const aheadMs = Math.round((Date.parse(presence.clock) - own.nowMs) / 1_000) * 1_000
-    return Math.abs(aheadMs) > toleratedMs ? [{ terminalId, aheadMs }] : []
-  })
-  return [...kept, ...seen].sort(byTerminal)
+export const noVote: ClockVote = { offsetMs: 0, isBacked: false, deviations: [] }
+
+/** One clock for each computer, earliest first. If the clocks under one host name differ, several computers share that name. */
+function clocksOfComputers(readings: readonly ClockReading[]): number[] {
+  return [...new Set(readings.map(({ host }) => host))]
+    .map(name => readings.flatMap(({ host, aheadMs }) => (host === name ? aheadMs : [])))
+    .flatMap(clocks => (isSameTime(Math.min(...clocks), Math.max(...clocks)) ? Math.max(...clocks) : clocks))
+    .sort((a, b) => a - b)
 }
 
 /**
- * Finds the clocks that are wrong, meaning that they differ from the median. If the two middle clocks disagree, for
- * example when there are only two terminals, there is no way to tell which is wrong, so only the differences are
- * reported.
- * @param differing the clocks that differ from this terminal's; all other running terminals agree with this one
+ * Decides the venue's time, and which clocks are wrong. See "Wrong clocks" in docs/internals/recovery.md.
+ * @param readings include this terminal's own
+ * @param passedMs a time that the venue is known to have reached, measured like the readings
  */
-export function deviationsOf(
-  differing: readonly Ahead[],
-  running: Iterable<string>,
-  ownId: string,
-): TerminalStatus['clockDeviations'] {
-  const aheadOf = (id: string) => differing.find(({ terminalId }) => terminalId === id)?.aheadMs ?? 0
-  const all = [...new Set([ownId, ...running])].map(terminalId => ({
-    terminalId,
-    aheadMs: aheadOf(terminalId),
-  }))
-  const sorted = all.map(({ aheadMs }) => aheadMs).sort((a, b) => a - b)
-  const middle = sorted[Math.floor((all.length - 1) / 2)] ?? 0
-  const otherMiddle = sorted[Math.floor(all.length / 2)] ?? 0
-  if (otherMiddle - middle > toleratedMs) return differing.map(each => ({ ...each, isSure: false }))
-  return all
-    .map(({ terminalId, aheadMs }) => ({ terminalId, aheadMs: aheadMs - middle, isSure: true }))
+export function voteOn(readings: readonly ClockReading[], before: ClockVote, passedMs: number): ClockVote {
+  const clocks = clocksOfComputers(readings)
+  const median = clocks[Math.floor((clocks.length - 1) / 2)] ?? 0
+  const hasMajority = clocks.filter(ms => isSameTime(ms, median)).length > Math.max(1, clocks.length / 2)
+  const isBacked = hasMajority || before.isBacked
+  const chosenMs = hasMajority ? median : withoutMajority(clocks, before, passedMs)
+  const offsetMs = steadied(chosenMs, before.offsetMs)
+  const isSure = (hasMajority && clocks.length > 2) || (isBacked && offsetMs !== 0)
+  const deviations = readings
+    .map(({ terminalId, aheadMs }) => ({ terminalId, aheadMs: aheadMs - (isSure ? chosenMs : 0), isSure }))
     .filter(({ aheadMs }) => Math.abs(aheadMs) > toleratedMs)
-    .sort(byTerminal)
+    .sort((a, b) => (a.terminalId < b.terminalId ? -1 : 1))
+  return { offsetMs, isBacked, deviations }
+}
+
+/** An earlier decision stands. Otherwise, the earliest clock that can be right wins, so that no sale ends early. */
+function withoutMajority(clocks: number[], before: ClockVote, passedMs: number): number {
+  if (before.isBacked) return before.offsetMs
+  const followed =
+    before.deviations.length > 0 ? clocks.find(ms => isSameTime(ms, before.offsetMs)) : undefined
+  return followed ?? clocks.find(ms => ms >= passedMs) ?? 0
+}
+
+/** Ignores the noise in the readings, so that timestamps do not jump back and forth. */
+function steadied(offsetMs: number, beforeMs: number): number {
+  if (isSameTime(offsetMs, beforeMs)) return beforeMs
+  return isSameTime(offsetMs, 0) ? 0 : offsetMs
 }

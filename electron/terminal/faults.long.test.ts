@@ -17,6 +17,7 @@ import { cash, standing, startTerminal } from '../tools/testing/terminal'
 import { openSmallVenue, smallVenue } from '../tools/testing/venue'
 import { keepPresence } from './presence'
 import { createStatusBoard } from './status'
+import { createVenueClock } from './venue-clock'
 
 type ObservedPhase = TerminalStatus['phase']
 
@@ -28,7 +29,7 @@ async function openTill(cluster: TestCluster, endpoints = cluster.endpoints) {
   const till = await startTerminal(cluster, { namespace, endpoints })
   const { connection, replica } = till
   const health = watchHealth({ connection, nameOf: endpoint => endpoint })
-  const status = createStatusBoard(systemClock)
+  const status = createStatusBoard(createVenueClock(systemClock))
   const shown = new Set<ObservedPhase>()
   const look = () => void shown.add(status.current.phase)
   const presence = await keepPresence({

@@ -46,6 +46,8 @@ interface KeepPresenceOptions extends Uses<'connection' | 'terminalId' | 'clock'
   lastLife: PersistedValue<string>
   /** Whether this application runs the nodes. */
   runsNodes?(): boolean
+  /** The venue clock's offset. `clock` must be the computer's own. */
+  offsetMs?(): number
   version?: string
   onBeat(beat: Beat): void
 }
@@ -61,6 +63,7 @@ export async function keepPresence(options: KeepPresenceOptions): Promise<Presen
     terminalId,
     folder,
     runsNodes: runsNodes?.(),
+    offsetMs: options.offsetMs?.() || undefined,
     version: options.version,
     level: releaseFormatVersion,
     notifies: true,

@@ -4,6 +4,7 @@ import { ClusterFailure } from '../cluster/etcd/model'
 import type { Replica } from '../data/replica'
 import { systemClock } from '../platform/clock'
 import { createStatusBoard } from './status'
+import { createVenueClock } from './venue-clock'
 
 it('reports a node’s findings to every screen', () => {
   const findings = [{ is: 'little-space', value: 0.96, limit: 0.95 }]
@@ -17,7 +18,7 @@ it('reports a node’s findings to every screen', () => {
   const health = { quorum: 'there', nodes: [node], onChange: () => () => {} } as unknown as HealthWatch
   const state = { revision: 1, unreadable: new Map(), settings: new Map() }
   const replica = { state, onChange: () => () => {} } as unknown as Replica
-  const status = createStatusBoard(systemClock)
+  const status = createStatusBoard(createVenueClock(systemClock))
   status.attach({ health, replica, terminalId: 'T01' })
   expect(status.current).toMatchObject({ phase: 'selling', nodes: [{ name: 'node-1', findings }] })
   status.close()
@@ -56,7 +57,7 @@ describe('on a full store', () => {
       state: { revision: 1, unreadable: new Map(), presences, settings: new Map() },
       onChange,
     } as unknown as Replica
-    const status = createStatusBoard(clock)
+    const status = createStatusBoard(createVenueClock(clock))
     onTestFinished(status.close)
     status.attach({ health, replica, terminalId })
     const lose = (id: string) => {

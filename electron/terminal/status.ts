@@ -6,12 +6,11 @@ import { majorityOf } from '#shared/cluster/quorum'
 import { coded } from '#shared/languages/coded'
 import type { HealthWatch, MonitoredNode } from '../cluster/etcd/health'
 import { Feed, type Replica, type ReplicaState } from '../data/replica'
-import type { Clock } from '../platform/clock'
 import { platform } from '../platform/os'
-import { type Ahead, deviationsOf, differencesAfter } from './clock-deviations'
 import { type Confirmations, createConfirmations } from './confirmations'
 import type { Beat } from './presence'
 import { doubtToShow } from './trusted-date'
+import type { VenueClock } from './venue-clock'
 
 /** The replica counts as stale if this terminal's own heartbeat has not appeared in it for this long. */
 const staleAfterMs = 10_000
@@ -54,7 +53,7 @@ export interface StatusBoard {
   close(): void
 }
 
-export function createStatusBoard(clock: Clock): StatusBoard {
+export function createStatusBoard(clock: VenueClock): StatusBoard {
   const epoch = randomUUID()
   let changes = 0
   let status: TerminalStatus = {
@@ -75,7 +74,6 @@ export function createStatusBoard(clock: Clock): StatusBoard {
   let failing: (Failing & { times: number }) | undefined
   /** The heartbeat that found the store full. Kept until a heartbeat is confirmed or refused for another reason. */
   let full: typeof failing
-  let differing: readonly Ahead[] = []
   let hasSaved = false
   let wasLost = false
   let isShutOut = false
@@ -178,12 +176,8 @@ export function createStatusBoard(clock: Clock): StatusBoard {
         replica.onChange((touched, revision) => {
           if (touched.presences.has(terminalId)) ownBeatSeenAt = clock.monotonic()
           if (touched.presences.size > 0) {
-            const own = { terminalId, nowMs: clock.now() }
             const { presences } = replica.state
-            // Heartbeats that were reloaded, for example after a failover, may be stale ones from a dead till.
-            differing = touched.anew ? [] : differencesAfter(differing, touched.presences, presences, own)
             set({
-              clockDeviations: deviationsOf(differing, presences.keys(), terminalId),
               nodesAt: nodesAtAfter(
                 status.nodesAt,
                 presences,
@@ -221,8 +215,10 @@ export function createStatusBoard(clock: Clock): StatusBoard {
           unreadable: replica.state.unreadable.size,
           dateDoubt: doubtToShow(
             { replica, clock },
-            status.clockDeviations.map(({ aheadMs }) => aheadMs),
+            clock.deviations().map(({ aheadMs }) => aheadMs),
           ),
+          clockDeviations: clock.deviations(),
+          clockOffsetMs: clock.offsetMs() || undefined,
           nodes,
         })
       }

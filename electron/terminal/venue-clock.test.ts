@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { agoMs, venueClockMs } from './venue-clock'
+import { agoMs } from './venue-clock'
 
 const minuteMs = 60_000
 const noon = Date.parse('2031-05-01T12:00:00.000Z')
@@ -7,14 +7,6 @@ const at = (minutes: number) => new Date(noon + minutes * minuteMs).toISOString(
 /** Terminals whose clocks show the given number of minutes after noon. */
 const showing = (clocks: Record<string, number>) =>
   new Map(Object.entries(clocks).map(([id, minutes]) => [id, { clock: at(minutes), beat: 1 }]))
-
-describe('venueClockMs', () => {
-  it('is the median of the clocks, or the earlier of two', () => {
-    expect(venueClockMs(showing({ T01: 0, T02: 180, T03: 1 }), 0)).toBe(noon + minuteMs)
-    expect(venueClockMs(showing({ T01: 5, T02: 0 }), 0)).toBe(noon)
-    expect(venueClockMs(new Map(), noon)).toBe(noon)
-  })
-})
 
 describe('agoMs', () => {
   const presences = showing({ T01: 0, T02: 0, T03: -180 })
@@ -39,8 +31,12 @@ describe('agoMs', () => {
     expect(agoMs({ terminalId: 'T01', steps: [step] }, step.at, presences, own)).toBe(10 * minuteMs)
   })
 
-  it('falls back to the venue’s clock if that terminal is not running', () => {
-    const off = { terminalId: 'T03', nowMs: noon - 180 * minuteMs }
-    expect(agoMs({ terminalId: 'T09' }, at(-20), presences, off)).toBe(20 * minuteMs)
+  it('allows for the correction that an outvoted terminal applies to its timestamps', () => {
+    const outvoted = new Map([['T03', { clock: at(-180), offsetMs: 180 * minuteMs, beat: 1 }]])
+    expect(agoMs({ terminalId: 'T03' }, at(-5), outvoted, own)).toBe(5 * minuteMs)
+  })
+
+  it('falls back to the venue’s time if that terminal is not running', () => {
+    expect(agoMs({ terminalId: 'T09' }, at(-20), presences, own)).toBe(20 * minuteMs)
   })
 })

@@ -1,19 +1,91 @@
 import type { Order } from '#shared/orders/order'
-import type { ReplicaState } from '../data/replica'
+import { type Replica, type ReplicaState, settingOf } from '../data/replica'
+import type { Clock } from '../platform/clock'
+import { type ClockReading, type ClockVote, isSameTime, noVote, voteOn } from './clock-deviations'
 
-/**
- * The venue's time, in milliseconds since the epoch. This is the median of the clocks in the running terminals'
- * heartbeats, or the earlier of the two middle ones. One till with a wrong clock therefore cannot open or end a sale
- * early, or stop selling. If there are no heartbeats, this terminal's clock is used.
- */
-export function venueClockMs(presences: ReplicaState['presences'], nowMs: number): number {
-  const clocks = [...presences.values()].map(({ clock }) => Date.parse(clock)).sort((a, b) => a - b)
-  return clocks[Math.floor((clocks.length - 1) / 2)] ?? nowMs
+/** If this terminal's own heartbeat is older than this, the replica is lagging, and the other heartbeats are old too. */
+const freshMs = 10_000
+/** Every running terminal sends a heartbeat within this time. */
+const heardWithinMs = 3_000
+
+/** The clock that every service is given. `now` is the venue's time, even if this computer's clock is wrong. */
+export interface VenueClock extends Clock {
+  /** The uncorrected clock, for heartbeats and for checking clocks. */
+  readonly computer: Clock
+  /** How far the venue's time is ahead of this computer's clock. It is 0 unless this computer has been outvoted. */
+  offsetMs(): number
+  deviations(): ClockVote['deviations']
+  /** Compares the heartbeats for as long as the replica lives. Resolves once the time is settled enough to sell by. */
+  follow(replica: Replica, terminalId: string): Promise<void>
+}
+
+/** The last trusted time. Without one, no clock counts as plausible, and each computer keeps its own. */
+const passedMs = (state: ReplicaState): number => Date.parse(settingOf(state, 'date')?.trustedAt ?? '')
+
+export function createVenueClock(computer: Clock): VenueClock {
+  const readings = new Map<string, ClockReading>()
+  const originOf = (clock: Clock) => clock.now() - clock.monotonic()
+  let vote = noVote
+  let computerOriginMs = originOf(computer)
+
+  /** Everything is measured from the computer's clock, so nothing holds once that clock has been set. */
+  function currentVote(): ClockVote {
+    const originMs = originOf(computer)
+    if (!isSameTime(originMs, computerOriginMs)) {
+      readings.clear()
+      vote = noVote
+    }
+    computerOriginMs = originMs
+    return vote
+  }
+
+  /** A heartbeat carries the time at which it was sent, so it must be read as soon as it arrives. */
+  function hear(arrived: Iterable<string>, state: ReplicaState, ownId: string): void {
+    const { presences } = state
+    const before = currentVote()
+    const aheadMsOf = (id: string) => Date.parse(presences.get(id)?.clock ?? '') - computer.now()
+    for (const terminalId of [...arrived, ownId]) {
+      const aheadMs = terminalId === ownId ? 0 : Math.round(aheadMsOf(terminalId) / 1_000) * 1_000
+      readings.set(terminalId, { terminalId, host: presences.get(terminalId)?.host ?? '', aheadMs })
+    }
+    for (const terminalId of readings.keys()) if (!presences.has(terminalId)) readings.delete(terminalId)
+    const isFresh = Math.abs(aheadMsOf(ownId)) < freshMs
+    if (isFresh) vote = voteOn([...readings.values()], before, passedMs(state) - computer.now() - freshMs)
+  }
+
+  const clock: VenueClock = {
+    computer,
+    now: () => computer.now() + currentVote().offsetMs,
+    monotonic: () => computer.monotonic(),
+    after: (ms, callback) => computer.after(ms, callback),
+    offsetMs: () => currentVote().offsetMs,
+    deviations: () => currentVote().deviations,
+    follow: (replica, terminalId) =>
+      new Promise(resolve => {
+        const settleIfHeard = () => {
+          const unheard = [...replica.state.presences].filter(([id]) => !readings.has(id))
+          if (unheard.every(([, { clock }]) => isSameTime(Date.parse(clock), computer.now()))) resolve()
+        }
+        let listedOriginMs = originOf(clock)
+        replica.onChange(({ presences, anew }) => {
+          // A snapshot's heartbeats may be old ones from tills that have since stopped.
+          if (presences.size === 0 || anew) return
+          hear(presences, replica.state, terminalId)
+          settleIfHeard()
+          // Which events are listed depends on the time.
+          if (!isSameTime(originOf(clock), listedOriginMs)) replica.events.startOver()
+          listedOriginMs = originOf(clock)
+        })
+        settleIfHeard()
+        setTimeout(resolve, heardWithinMs).unref()
+      }),
+  }
+  return clock
 }
 
 /**
- * The age of the order's timestamp `at`, in milliseconds. It is measured on the clock of the terminal that wrote the
- * timestamp, since that clock may be wrong. If that terminal is not running, the venue's clock is used.
+ * The age of the order's timestamp `at`, in milliseconds. It is measured by the time that its writer keeps, because a
+ * 0.11.0 till stamps with its own clock, however wrong. If that terminal is not running, the venue's time is used.
  */
 export function agoMs(
   { terminalId: madeAt, steps = [] }: Pick<Order, 'terminalId' | 'steps'>,
@@ -22,14 +94,8 @@ export function agoMs(
   own: { terminalId: string; nowMs: number },
 ): number {
   const writtenBy = steps.find(step => step.at === at)?.terminalId ?? madeAt
-  const clock = presences.get(writtenBy)?.clock
-  const nowMs =
-    writtenBy === own.terminalId
-      ? own.nowMs
-      : clock === undefined
-        ? venueClockMs(presences, own.nowMs)
-        : Date.parse(clock)
-  return nowMs - Date.parse(at)
+  const writer = writtenBy === own.terminalId ? undefined : presences.get(writtenBy)
+  return (writer ? Date.parse(writer.clock) + (writer.offsetMs ?? 0) : own.nowMs) - Date.parse(at)
 }
 
 /**

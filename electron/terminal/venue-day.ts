@@ -1,7 +1,6 @@
 import { businessDays, usualDayStart, type VenueMoment } from '#shared/base/business-day'
 import { type ReplicaState, venueOf } from '../data/replica'
 import type { Clock } from '../platform/clock'
-import { venueClockMs } from './venue-clock'
 
 const dayMs = 86_400_000
 let known: { rule: string; momentOf(at: number): VenueMoment } | undefined
@@ -14,6 +13,6 @@ export function dayAt(state: ReplicaState, atMs: number): string {
   return new Date(known.momentOf(atMs).day * dayMs).toISOString().slice(0, 10)
 }
 
-/** Today's business day according to the venue's clock, so that one till with a wrong clock has no effect. */
+/** The venue's current business day. */
 export const venueToday = (state: ReplicaState, clock: Pick<Clock, 'now'>): string =>
-  dayAt(state, venueClockMs(state.presences, clock.now()))
+  dayAt(state, clock.now())

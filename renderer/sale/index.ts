@@ -5,6 +5,7 @@ import { useBaskets } from '../stores/baskets'
 import { noteCardRefund } from '../stores/card-refunds'
 import { untilNextTry } from '../stores/next-try'
 import { useTerminal } from '../stores/terminal'
+import { venueNow } from '../ui/dates'
 import { createUndoing } from './after-sale/undo'
 import { createBasketActs } from './basket/basket-acts'
 import { createPlaces } from './basket/places'
@@ -41,10 +42,9 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
   const exchanges = createExchangeStore(memory)
   const quotes = createQuotes()
   const prompts = createPrompts()
-  const now = () => Date.now()
   const outcomes = createOutcomes({
     orders,
-    now,
+    now: venueNow,
     wait: untilNextTry,
     onStep: noteCardRefund,
     // If the call fails, the notice stays until a cashier dismisses it.
@@ -68,7 +68,7 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
     outcomes,
     basket,
     whenHeld,
-    now,
+    now: venueNow,
   }
 
   const basketActs = createBasketActs(parts)

@@ -1,6 +1,7 @@
 import { useEvents } from '../stores/events'
 import { useInventory } from '../stores/inventory'
 import { timeZoneNow } from '../stores/terminal'
+import { venueNow } from '../ui/dates'
 import type { PlacesOptions } from './basket/messages'
 import type { PaymentsOptions } from './payment/payments'
 import { availabilityIn } from './rules/area-counts'
@@ -33,7 +34,7 @@ export const shownInventory: Pick<
     if (!inventory || request?.eventId !== inventory.event.eventId) return []
     const { elsewhere } = await import('./rules/elsewhere')
     return elsewhere(
-      { inventory, offers: offersOf(inventory, Date.now(), timeZoneNow()) },
+      { inventory, offers: offersOf(inventory, venueNow(), timeZoneNow()) },
       request,
       ownPlaces,
     )

@@ -3,7 +3,7 @@ import { isEarly } from '#shared/base/clock-time'
 import { isTimeAlone, onEveningOf, onNightOfDay } from '#shared/base/evenings'
 import { instantAt, localAt } from '#shared/base/local-time'
 import { withClockTime } from '#shared/base/typed-time'
-import { fullMoment } from './dates'
+import { fullMoment, venueNow } from './dates'
 import type { TextFieldProps } from './field'
 import { commonText } from './text'
 import { TypedDay } from './typed-day'
@@ -46,11 +46,11 @@ export function DateTimeField({
   const instant = instantAt(value, timeZone)
   // The user may answer a prompt with just a time, which then applies to the field's previous date.
   const lastRead = useRef('')
-  const now = () => localAt(Date.now(), timeZone)
+  const now = () => localAt(venueNow(), timeZone)
   const question =
     instant === undefined
       ? questionAbout(value, now(), isStart)
-      : isStart && instant > Date.now() && isEarly(value.slice(11)) && commonText.soEarly(value.slice(11))
+      : isStart && instant > venueNow() && isEarly(value.slice(11)) && commonText.soEarly(value.slice(11))
   return (
     <TypedDay
       {...field}

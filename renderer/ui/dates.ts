@@ -1,9 +1,17 @@
+import { create } from 'zustand'
 import { format as english } from '#shared/languages/en/format'
 import { commonText, format, named } from './text'
 
 /** English dates put the day before the month and use a 24-hour clock. */
 
 const { date } = format
+
+/** How far the venue's time is ahead of this computer's clock, as the terminal reports it. */
+export const useClockOffset = create(() => 0)
+export const setClockOffset = (offsetMs = 0): void => useClockOffset.setState(offsetMs)
+
+/** The venue's time, in epoch milliseconds. Pages use it instead of `Date.now`, because this computer's clock may be wrong. */
+export const venueNow = (): number => Date.now() + useClockOffset.getState()
 
 // Every function below takes an instant (ISO text, or epoch milliseconds) and the IANA zone to show it in.
 
@@ -19,7 +27,7 @@ export function clockTime(instant: string | number, timeZone: string): string {
 
 /** The year is omitted only within a 365-day window that starts 65 days ago. Any other date would be ambiguous without it. */
 export function needsYear(instant: string | number): boolean {
-  const daysAhead = (new Date(instant).getTime() - Date.now()) / 86_400_000
+  const daysAhead = (new Date(instant).getTime() - venueNow()) / 86_400_000
   return daysAhead < -65 || daysAhead > 300
 }
 

@@ -5,7 +5,7 @@ import type { MailState } from '#shared/mail/mail'
 import { terminal } from '../transport'
 import { Button } from './button'
 import { Tag, type Tone } from './chip'
-import { dayAndTime } from './dates'
+import { dayAndTime, venueNow } from './dates'
 import { FailureCallout } from './failure-callout'
 import { mailText as text } from './text/later'
 import { useAction } from './use-action'
@@ -29,7 +29,7 @@ interface MailMessageProps {
 export function MailMessage({ message, timeZone, about: subject, children }: MailMessageProps) {
   const { about, mailId, state, address, name, problem, changedAt, nextTryAt, isSettled } = message
   const act = useAction(async (how: 'again' | 'settle') => void (await terminal.mail[how]({ about, mailId })))
-  const when = (instant: string) => dayAndTime(instant, Date.now(), timeZone)
+  const when = (instant: string) => dayAndTime(instant, venueNow(), timeZone)
   // An erased message no longer has an address.
   const isOpen = address !== undefined && !isSettled
   const again = nextTryAt ? text.tryNow : isOpen && state === 'uncertain' && text.sendAgain

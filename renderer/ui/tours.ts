@@ -1,6 +1,7 @@
 import { Activity, ChartColumn, type LucideIcon, Ticket } from 'lucide-react'
 import type { Welcome } from '#shared/base/system-contract'
 import type { AnnouncedEvent } from '#shared/events/contract'
+import { venueNow } from './dates'
 import { counterPath } from './paths'
 
 export type DemoUser = Welcome['demoUsers'][number]
@@ -24,7 +25,7 @@ function roomyCounter(events: readonly AnnouncedEvent[], waiting?: string): stri
   if (waiting) return counterPath(waiting)
   const roomy = events.find(
     ({ status, left, start }) =>
-      status === 'on-sale' && left >= roomyPlaces && Date.parse(start) > Date.now(),
+      status === 'on-sale' && left >= roomyPlaces && Date.parse(start) > venueNow(),
   )
   return roomy ? counterPath(roomy.eventId) : '/counter'
 }

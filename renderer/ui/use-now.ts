@@ -1,11 +1,19 @@
 import { useEffect, useState } from 'react'
+import { useClockOffset } from './dates'
 
-/** The current time (epoch milliseconds), updated at each multiple of `stepMs`. */
+/** The venue's time (epoch milliseconds), updated at each multiple of `stepMs`. */
 export function useNow(stepMs: number): number {
-  const [now, setNow] = useState(Date.now)
+  const [ownMs, setOwnMs] = useState(Date.now)
+  const offsetMs = useClockOffset()
   useEffect(() => {
-    const timer = setTimeout(() => setNow(Date.now()), stepMs - (now % stepMs))
-    return () => clearTimeout(timer)
-  }, [now, stepMs])
-  return now
+    const renew = () => setOwnMs(Date.now())
+    const timer = setTimeout(renew, stepMs - ((ownMs + offsetMs) % stepMs))
+    // The offset changes when the computer's clock is set.
+    const stop = useClockOffset.subscribe(renew)
+    return () => {
+      clearTimeout(timer)
+      stop()
+    }
+  }, [ownMs, offsetMs, stepMs])
+  return ownMs + offsetMs
 }

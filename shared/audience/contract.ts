@@ -28,6 +28,8 @@ const welcome = z.object({
   deviceName: z.string(),
   timeZone: z.string(),
   businessDayStartsAt: z.string().optional(),
+  /** How far the venue's time is ahead of this computer's clock. A customer's own device is not corrected. */
+  clockOffsetMs: z.number().optional(),
   languages: venueLanguages.optional(),
   charges,
   rules: audienceRules,

@@ -100,6 +100,8 @@ export const terminalStatus = z.looseObject({
     .array(z.looseObject({ terminalId: z.string(), aheadMs: z.number(), isSure: z.boolean() }))
     .default([]),
   dateDoubt: dateDoubt.optional(),
+  /** How far the venue's time is ahead of this computer's clock, if that clock has been outvoted. */
+  clockOffsetMs: z.number().optional(),
   /**
    * The terminal whose application runs the nodes and stops them on exit. `isClosed` is true if that application has been
    * closed. Absent if the nodes run independently.

@@ -32,7 +32,7 @@ export type ProvisionalCount = z.infer<typeof provisionalCount>
 
 const drawersState = z.looseObject({
   rules: drawerRules.loose(),
-  /** The venue's business day. A tray whose shift began on an earlier day can no longer be used for sales. */
+  /** The venue's business day. A tray whose shift began on another day can no longer be used for sales. */
   today: businessDay,
   /** The currency of a new shift. */
   currency,

@@ -4,7 +4,7 @@ import { wrongNumber } from './paper-numbers'
 
 /** Refusals related to drawers and shifts. */
 export const drawerRefusals = {
-  /** Handling cash requires a tray in this till. `day-over`: the tray's shift belongs to an earlier business day. */
+  /** Handling cash requires a tray in this till. `day-over`: the tray's shift belongs to another business day. */
   NO_SHIFT: { status: 409, data: z.looseObject({ why: z.enum(['none', 'day-over']) }) },
   /** `over` means that the shift's business day has ended. `terminalId` is the till that the tray is in. */
   SHIFT_IS: {

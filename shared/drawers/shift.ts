@@ -141,6 +141,6 @@ export const lastStint = (of: Shift | undefined): Stint | undefined =>
 export const isSameShift = (one: ShiftMark, other: ShiftMark | undefined): boolean =>
   one.number === other?.number && one.drawer === other.drawer && one.day === other.day
 
-/** Whether a tray's shift is from a business day before `today` and has not been counted yet. */
+/** Whether a tray's shift is from a business day other than `today` and has not been counted yet. */
 export const isLeftOpen = (of: Drawer, today: string): of is Drawer & { shift: Shift } =>
-  of.number !== safe && of.shift !== undefined && of.shift.day < today
+  of.number !== safe && of.shift !== undefined && of.shift.day !== today

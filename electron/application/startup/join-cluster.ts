@@ -6,7 +6,6 @@ import { keptIn, lastTillFolder } from '../../cluster/data-folder'
 import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import { ClusterFailure, type Connection, isFull } from '../../cluster/etcd/model'
 import { createReplica } from '../../data/replica'
-import type { Clock } from '../../platform/clock'
 import { mkdir } from '../../platform/os/file-system'
 import { chooseOwnDir, onAnotherVenue, openRecovery, type Recovery } from '../../services/backups'
 import { answerIntegrityChecks } from '../../services/cluster/integrity-check/answering'
@@ -20,6 +19,7 @@ import { patient, unlessAborted } from '../../terminal/patience'
 import { keepPresence } from '../../terminal/presence'
 import type { Running } from '../../terminal/running'
 import type { StatusBoard } from '../../terminal/status'
+import type { VenueClock } from '../../terminal/venue-clock'
 import { watchDate } from '../../terminal/watch-date'
 import { backUpBeforeUpdate } from './back-up-before-update'
 import { type FoundCluster, loadClient } from './find-cluster'
@@ -28,7 +28,7 @@ import { followVoters, untilSelling } from './shared-home'
 
 export interface TerminalOptions extends AppOptions {
   cluster: FoundCluster
-  clock: Clock
+  clock: VenueClock
   status: StatusBoard
   access: TillAccessService
   /** Aborts when the terminal is closed. */
@@ -94,6 +94,8 @@ export async function joinCluster(
   await nodeAgent?.ask('describe', { till: terminalId })
   const presence = {
     ...own,
+    clock: clock.computer,
+    offsetMs: clock.offsetMs,
     runsNodes: () => cluster.nodes !== undefined,
     version: options.version,
     life: newId(),
@@ -111,13 +113,14 @@ export async function joinCluster(
       options.startAgain?.()
     }),
   )
+  await unlessAborted(clock.follow(replica, terminalId), signal)
   running.atEnd(stayEnrolled({ ...own, folder: dataFolder }))
   const isOff = (id: string) => computers().some(({ till, isOn }) => till === id && !isOn)
   const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
   const guarded = withinFormatVersion(unlessStopped(recovery.connection, status), replica)
-  const dateWatch = running.add(watchDate({ ...own, connection: guarded }))
+  const dateWatch = running.add(watchDate({ ...own, clock: clock.computer, connection: guarded }))
   dateWatch.begin()
   // Jobs that run only at start-up would otherwise always be a day behind.
   await unlessAborted(dateWatch.look(), signal)

@@ -11,6 +11,7 @@ import type { Home } from '../../terminal/home'
 import { unlessAborted } from '../../terminal/patience'
 import { Running } from '../../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../../terminal/status'
+import { createVenueClock } from '../../terminal/venue-clock'
 import type { Services } from '../capabilities'
 import type { StandstillService, Training } from '../router'
 import { findCluster, loadClient } from './find-cluster'
@@ -53,7 +54,8 @@ function loadAhead(): void {
 }
 
 export function beginLife(options: AppOptions & Restarts): AppLifecycle {
-  const { clock = systemClock, onCluster = () => {}, log } = options
+  const { onCluster = () => {}, log } = options
+  const clock = createVenueClock(options.clock ?? systemClock)
   const running = new Running()
   const status = running.add(createStatusBoard(clock))
   const closing = new AbortController()
@@ -83,7 +85,7 @@ export function beginLife(options: AppOptions & Restarts): AppLifecycle {
     running,
   })
   const training = createTraining(options)
-  const offlineServices = running.add(keepOfflineServices(options, clock))
+  const offlineServices = running.add(keepOfflineServices(options, clock.computer))
 
   access.onMoved(onCluster)
   const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(

@@ -123,7 +123,10 @@ export const presence = aggregate(
     level: z.number().int().optional(),
     /** This till can deliver the venue's notifications. */
     notifies: z.boolean().optional(),
+    /** The computer's own clock, uncorrected. */
     clock: instant,
+    /** What the till adds to `clock` for its timestamps, if its computer has been outvoted. */
+    offsetMs: z.number().int().optional(),
     beat: z.number().int().min(0),
   }),
   {

@@ -238,8 +238,19 @@ const projections: Partial<Record<string, Projection>> = {
   },
   [keyspace.presence.name]: record(
     (s, [terminalId = '']) => ({ map: s.presences, at: terminalId }),
-    ({ clock, beat, runsNodes, version, level: formatVersion, notifies }: StoredPresence) => ({
+    ({
+      folder,
       clock,
+      offsetMs,
+      beat,
+      runsNodes,
+      version,
+      level: formatVersion,
+      notifies,
+    }: StoredPresence) => ({
+      host: folder.split(':')[0],
+      clock,
+      offsetMs,
       beat,
       runsNodes,
       version,

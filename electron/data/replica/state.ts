@@ -93,7 +93,9 @@ export interface ReplicaState {
   /** The last heartbeat of each running terminal. */
   presences: Map<
     string,
-    Pick<StoredPresence, 'clock' | 'beat' | 'runsNodes' | 'version' | 'level' | 'notifies'>
+    Pick<StoredPresence, 'clock' | 'offsetMs' | 'beat' | 'runsNodes' | 'version' | 'level' | 'notifies'> & {
+      host?: string | undefined
+    }
   >
   /** The stored record of every terminal that was ever enrolled, by id. */
   terminals: Map<string, StoredTerminal>

@@ -19,8 +19,11 @@ interface PendingRequest {
   reject(problem: unknown): void
 }
 
-/** @param plan returns the current settings for the process */
-export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse {
+/**
+ * @param plan returns the current settings for the process
+ * @param now the venue's time, which decides what a report counts as today
+ */
+export function createWarehouse(plan: () => WarehousePlan, log: Log, now = Date.now): Warehouse {
   const asked = new Map<number, PendingRequest>()
   const { set: setState, ...told } = toldState<WarehouseState>({ phase: 'opening' })
   let child: OwnProcess<ToWarehouse> | undefined
@@ -64,7 +67,7 @@ export function createWarehouse(plan: () => WarehousePlan, log: Log): Warehouse 
     const id = ++lastId
     return new Promise((resolve, reject) => {
       asked.set(id, { resolve, reject })
-      child?.send({ type: 'ask', id, call, input })
+      child?.send({ type: 'ask', id, call, input, nowMs: now() })
     })
   }
 

@@ -40,7 +40,7 @@ export interface WarehouseCalls {
 /** Messages from the application: first the plan, then queries. A new plan replaces the previous one. */
 export type ToWarehouse =
   | { type: 'begin'; plan: WarehousePlan }
-  | { type: 'ask'; id: number; call: keyof WarehouseCalls; input?: unknown }
+  | { type: 'ask'; id: number; call: keyof WarehouseCalls; input?: unknown; nowMs: number }
 
 export type FromWarehouse =
   | { type: 'state'; state: WarehouseState }

@@ -16,6 +16,8 @@ import { writeSummary } from './summary'
 import { type VenueCalendar, venueDays } from './venue-days'
 
 let running: { calls: WarehouseCalls; close(): Promise<void> } | undefined
+/** The venue's time at the latest request. */
+let askedAtMs = 0
 let beginning = Promise.resolve()
 
 async function begin(plan: WarehousePlan): Promise<typeof running> {
@@ -65,7 +67,7 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
 
   const read: WarehouseCalls['read'] = async questions => {
     if (!opened || state.phase !== 'live') throw new Error('not ready')
-    return readReports(opened.store, questions, Date.now(), opened).catch((error: unknown) => {
+    return readReports(opened.store, questions, askedAtMs, opened).catch((error: unknown) => {
       log.error({ 'event.action': 'report-failed', err: error }, 'cannot read a report')
       throw error
     })
@@ -99,7 +101,8 @@ async function begin(plan: WarehousePlan): Promise<typeof running> {
   }
 }
 
-async function answer({ id, call, input }: Extract<ToWarehouse, { type: 'ask' }>) {
+async function answer({ id, call, input, nowMs }: Extract<ToWarehouse, { type: 'ask' }>) {
+  askedAtMs = nowMs
   try {
     if (!running) throw new Error('not begun')
     const ask = running.calls[call] as (given: unknown) => Promise<unknown>

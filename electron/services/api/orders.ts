@@ -3,7 +3,6 @@ import type { NewOrder } from '#shared/api/http/sales'
 import { Refusal } from '#shared/contract/refusals'
 import { salesEndMs } from '#shared/events/event'
 import type { Order } from '#shared/orders/order'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { Unattended } from '../selling'
 import type { ApiAttempt } from './calls'
 import { fetchHold, hold, readHold, release } from './holds'
@@ -70,7 +69,7 @@ function reservedUntil(
   tickets: { eventId: string }[],
   minutes: number,
 ): string {
-  const nowMs = venueClockMs(replica.state.presences, clock.now())
+  const nowMs = clock.now()
   const endsMs = tickets.flatMap(({ eventId }) => {
     const { event } = publishedInventory(replica.state, eventId)
     return [Date.parse(event.start), salesEndMs(event)].find(atMs => atMs > nowMs) ?? []

@@ -19,7 +19,6 @@ import {
   venueOf,
 } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { Announced } from './feeds/structured-data'
 import { readPosition } from './order-lists'
 
@@ -63,17 +62,16 @@ function following(position: string | undefined) {
 /** The programme as API clients see it. */
 export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll(): readonly string[] }) {
   const { replica, clock } = options
-  const nowMs = () => venueClockMs(replica.state.presences, clock.now())
   const timeZone = () => venueOf(replica.state)?.timeZone ?? 'UTC'
   const typesOf = (inventory: EventInventory) =>
     [...inventory.ticketTypes.values()].map(({ value }) => value).sort((a, b) => a.rank - b.rank)
-  const sells = (event: Event, type: TicketType) => !whyNotOnSale(event, type, nowMs(), timeZone())
+  const sells = (event: Event, type: TicketType) => !whyNotOnSale(event, type, clock.now(), timeZone())
 
   const feeOf = (event: Event) => feeIn(event, venueCharges(replica.state))
   const urlOf = ({ eventId }: Event) => publicLink(replica.state, eventPath(eventId))
 
   const row = ({ inventory, event }: Published): ApiListedEvent => {
-    const priceMinor = priceFromMinor(replica.state, event.eventId, nowMs())
+    const priceMinor = priceFromMinor(replica.state, event.eventId, clock.now())
     return {
       ...event,
       address: placeIn(replica.state, event).address,
@@ -120,7 +118,7 @@ export function createProgramme(options: Uses<'replica' | 'clock'> & { freeToAll
   const listed = (): Published[] =>
     [...replica.state.inventories.values()]
       .flatMap(inventory => {
-        const event = listedEvent(inventory, nowMs())
+        const event = listedEvent(inventory, clock.now())
         return event ? { inventory, event } : []
       })
       .sort(

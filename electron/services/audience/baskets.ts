@@ -9,7 +9,6 @@ import { isSamePlace } from '#shared/orders/order-rules'
 import type { Basket, PlaceSelection } from '#shared/selling/contract'
 import { audienceRulesOf, venueOf } from '../../data/replica'
 import { isUnanswered } from '../../terminal/refusing'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { Unattended } from '../selling'
 import { createLimits } from './limits'
 import type { KioskDependencies } from './parts'
@@ -122,7 +121,7 @@ export async function openBaskets(
         const { basketId, lines } = required(visit, orderId)
         limits.toReserve(visit, visit.state.basket?.wanted ?? [])
         const venue = { ...venueOf(replica.state), rules: audienceRulesOf(replica.state) }
-        const untilMs = reservedUntilMs(venue, lines, venueClockMs(replica.state.presences, clock.now()))
+        const untilMs = reservedUntilMs(venue, lines, clock.now())
         const request = {
           basketId,
           orderId,

@@ -1,4 +1,5 @@
 import type { TerminalParts } from '../../terminal/uses'
+import type { VenueClock } from '../../terminal/venue-clock'
 import type { AccountService } from '../accounts'
 import type { CardTerminal } from '../cards'
 import type { Customers } from '../customers'
@@ -12,6 +13,7 @@ import type { WaitingListService } from '../waiting'
 
 /** The parts of the till that the kiosk uses. All its sales go through the unattended terminal. */
 export interface KioskDependencies extends TerminalParts {
+  clock: VenueClock
   unattended(): Promise<Unattended>
   paper: Pick<PrintService, 'look' | 'handOver' | 'printReservation' | 'codedTickets'>
   cardTerminal: Pick<CardTerminal, 'desk' | 'charge' | 'abort' | 'lastWord'>

@@ -2,7 +2,6 @@ import { windowSeller } from '#shared/audience/seller'
 import type { Order } from '#shared/orders/order'
 import { untilAnswered } from '../../cluster/etcd/until-answered'
 import { isFarAhead } from '../../terminal/trusted-date'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { orderIn, orderKey, readOrder } from '../orders'
 import type { Unattended } from '../selling'
 import type { KioskDependencies } from './parts'
@@ -72,8 +71,7 @@ export async function keepReservations(
       if (isDue) forget(key)
       warn(err)
     })
-  const leftMs = ({ reservedUntil = '' }: Order) =>
-    Date.parse(reservedUntil) - venueClockMs(replica.state.presences, clock.now())
+  const leftMs = ({ reservedUntil = '' }: Order) => Date.parse(reservedUntil) - clock.now()
 
   function note(order: Order, names: readonly string[]) {
     const key = orderKey(order.orderId)

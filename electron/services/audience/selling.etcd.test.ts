@@ -6,6 +6,7 @@ import { textOf } from '#shared/codes/ticket-code'
 import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace, printable } from '../../data/keyspace'
+import { createVenueClock } from '../../terminal/venue-clock'
 import { makeKey, programAt, serveApi } from '../../tools/testing/api-venue'
 import { chosen, firstOf, refusalOf, startFoyer, type TestFoyer, visitWhen } from '../../tools/testing/foyer'
 import { untilReportsStart } from '../../tools/testing/patience'
@@ -271,7 +272,7 @@ it('releases a reservation on time after a restart, before any customer connects
 
 /** The parts of a kiosk that sells through this terminal. It has no devices and no customers. */
 function windowAt({ parts }: UnluckyTerminal) {
-  const some: Partial<KioskDependencies> = parts
+  const some: Partial<KioskDependencies> = { ...parts, clock: createVenueClock(parts.clock) }
   return some as KioskDependencies
 }
 
@@ -284,7 +285,7 @@ it('counts a reservation whose response was lost, and releases it even though th
     timers.push(work)
     return () => {}
   }
-  const parts = { ...windowAt(unlucky), clock: { ...unlucky.parts.clock, after } }
+  const parts = { ...windowAt(unlucky), clock: createVenueClock({ ...unlucky.parts.clock, after }) }
   const visit = new Visit({ at: 'foyer' }, parts.signal)
   const baskets = await openBaskets(parts, unlucky.parts, new Set())
   const reserve = async (slot: number) => {

@@ -73,6 +73,7 @@ export function createAudience(parts: KioskDependencies) {
       deviceName: parts.terminalId,
       timeZone,
       businessDayStartsAt,
+      clockOffsetMs: (origin.at === 'foyer' && parts.clock.offsetMs()) || undefined,
       languages: settingOf(replica.state, 'venue')?.languages,
       // The list would reveal productions that are still drafts.
       charges: { ...venueCharges(replica.state), productions: undefined },

@@ -23,7 +23,7 @@ export function shiftsOf({ replica: { state }, terminalId }: Uses<'replica' | 't
 export async function beInShift(desk: DemoDesk): Promise<void> {
   const { state } = desk.replica
   const today = venueToday(state, desk.clock)
-  if (shiftsOf(desk).some(shift => tillOf(shift) === desk.terminalId && shift.day >= today)) return
+  if (shiftsOf(desk).some(shift => tillOf(shift) === desk.terminalId && shift.day === today)) return
   await closeShifts(desk)
   let drawer = firstTray
   while (state.drawers.get(drawerKey(drawer))?.shift) drawer++

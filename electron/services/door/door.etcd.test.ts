@@ -7,6 +7,7 @@ import { put, removePrefix } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { readNow } from '../../data/warehouse/read-now'
 import { systemClock } from '../../platform/clock'
+import { createVenueClock } from '../../terminal/venue-clock'
 import { buyingAt, holdSeats, sellSeats } from '../../tools/testing/buying'
 import { bringToTonight, enrolSigner } from '../../tools/testing/door'
 import { doorVenueForEachTest } from '../../tools/testing/door-venue'
@@ -186,6 +187,8 @@ it('asks the venue’s question once, and allows re-entry only if the event perm
 })
 
 it('records the venue’s time at a door whose clock is an hour ahead', async () => {
+  const clock = createVenueClock({ ...systemClock, now: () => Date.now() + hourMs })
+  await clock.follow(till.replica, 'T01')
   const leaseId = await venue.keys.leases.grant(60)
   const beats = [hourMs, 0, 0].map((aheadMs, n) => {
     const terminalId = `T0${n + 1}`
@@ -197,7 +200,7 @@ it('records the venue’s time at a door whose clock is an hour ahead', async ()
     )
   })
   await venue.keys.txn({ compare: [], success: beats })
-  const door = await doorAt({}, { ...systemClock, now: () => Date.now() + hourMs })
+  const door = await doorAt({}, clock)
   await door.scan(codeOf(await sellSeats(till, 0), 0))
   expect(Math.abs(Date.parse((await entries())[0]?.[0]?.at ?? '') - Date.now())).toBeLessThan(hourMs / 6)
   await venue.keys.leases.revoke(leaseId)

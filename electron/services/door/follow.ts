@@ -6,27 +6,26 @@ import { type Mirror, mirror } from '../../cluster/etcd/watch'
 import { keyspace } from '../../data/keyspace'
 import { settingOf, type Touched } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
+import type { VenueClock } from '../../terminal/venue-clock'
 import { allOrders, type Orders, orderIdIn, orderIdsOf } from '../orders'
 import type { ListedEntry } from './list'
 import { type DoorPerformance, doorVenueOf } from './list/venue'
 import type { Door } from './offline-service'
 import { keyOf } from './own-scans'
 
-export interface DoorFollowOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+export interface DoorFollowOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'log'> {
+  clock: VenueClock
   orders: Pick<Orders, 'partiesAt'>
   door: Door
 }
 
 const { blank: manualTicket, entry, event, ticketType, terminal, venue, reentry, doorQuestion } = keyspace
 const kindsOfVenue = [event, ticketType, terminal, venue, reentry, doorQuestion].map(({ name }) => name)
-/** Heartbeats are several seconds old, so they cannot reveal a clock skew smaller than this. */
-const sameClockMs = 60_000
 const ordersAtOnce = 200
 
 /** Keeps the door list in sync on every till, because any of them may be used as the door when the network fails. */
 export function followCluster(options: DoorFollowOptions): BackgroundJob {
-  const { connection, replica, terminalId, log, orders, door } = options
+  const { connection, replica, terminalId, clock, log, orders, door } = options
   const { list, own } = door
   const changed = new Set<string>()
   /** Keyed by order. Renaming or merging a buyer changes the name on the list without changing any order. */
@@ -43,17 +42,9 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     list.setVenue(doorVenueOf(replica.state, terminalId, list.now()))
   }
 
-  function takeClock(): void {
-    const { presences } = replica.state
-    const ownClock = presences.get(terminalId)?.clock
-    if (!ownClock) return
-    const aheadMs = venueClockMs(presences, 0) - Date.parse(ownClock)
-    list.aheadMs = Math.abs(aheadMs) < sameClockMs ? 0 : aheadMs
-  }
-
   function take(touched: Touched): void {
     if (touched.anew) pictures++
-    if (touched.presences.size > 0) takeClock()
+    list.aheadMs = clock.offsetMs()
     if (!isVenueDue && (touched.anew || kindsOfVenue.some(name => touched.kinds.has(name)))) {
       // Runs once for all revisions that arrive together.
       isVenueDue = true
@@ -183,7 +174,7 @@ export function followCluster(options: DoorFollowOptions): BackgroundJob {
     if (isNew) await door.save()
   }
 
-  takeClock()
+  list.aheadMs = clock.offsetMs()
   takeVenue()
   const stopListening = replica.onChange(take)
   return backgroundJob(options, {

@@ -64,7 +64,7 @@ export class CashBook {
     const { terminalId, today } = this.now
     const before = [...this.drawers.values()].find(drawer => tillOf(drawer.shift) === terminalId)?.shift
     if (before === shift) return
-    if (before) this.takeOut(before, before.day < today ? 'counting' : 'paused')
+    if (before) this.takeOut(before, before.day === today ? 'paused' : 'counting')
     this.takeOut(shift, 'paused')
     const sequences = this.#sequencesOf(terminalId)
     sequences.shift = markOf(shift)

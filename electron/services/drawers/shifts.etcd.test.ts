@@ -155,6 +155,40 @@ it('opens and sells on the venue’s day at a till whose clock is a day ahead', 
   expect(await sellFor(cashier, 'cash')).toMatchObject({ shift })
 })
 
+it.each([-1, 1_826])(
+  'dates everything by the venue at a till that is %i days ahead of two others',
+  async days => {
+    await using venue = await startDrawerVenue()
+    await venue.start()
+    await venue.start()
+    const { cashier } = await venue.start({ offMs: days * 86_400_000 })
+    const shift = await openShift(cashier, 1, 0)
+    const { startedAt, payments } = await sellFor(cashier, 'cash')
+    const closing = await closeWith(cashier, shift, 15_00)
+    const dates = [shift.day, startedAt, payments[0]?.at, closing.at].map(at => at?.slice(0, 10))
+    expect(dates).toEqual(Array(4).fill(venue.day()))
+  },
+)
+
+it('ends a shift that was opened under a future date once the clock is corrected', async () => {
+  await using venue = await startDrawerVenue()
+  const { cashier, manager } = await venue.start()
+  const today = venue.day()
+  venue.passDays(1)
+  const early = await openShift(cashier, 1, 0)
+  venue.passDays(-1)
+  await expect(sellFor(cashier, 'cash')).rejects.toMatchObject({ data: { why: 'day-over' } })
+  expect((await sellFor(cashier, 'card')).shift).toBeUndefined()
+  await closeWith(cashier, early, 0)
+
+  const shift = await openShift(cashier, 1, 0)
+  await sellFor(cashier, 'cash')
+  await closeWith(cashier, shift, 15_00)
+  expect(await manager.drawers.days({ from: today, until: today })).toMatchObject({
+    closings: [{ z: 2, report: { sections: [{ money: [{ amountMinor: 15_00 }] }] } }],
+  })
+})
+
 it('moves cash between trays, the safe and the outside, with a witness if the venue requires one', async () => {
   await using venue = await startDrawerVenue()
   const { cashier, manager } = await venue.start()

@@ -16,7 +16,7 @@ export function createShifts(
   const { replica, terminalId, tell } = options
   const about = (shift: Shift) => ({ drawer: shift.drawer, detail: markOf(shift) })
   const maySell = ({ now }: CashBook, shift: Shift) =>
-    shift.drawer !== safe && shift.state !== 'counting' && shift.day >= now.today
+    shift.drawer !== safe && shift.state !== 'counting' && shift.day === now.today
 
   return {
     open: (by, { operationId, drawer: number, floatMinor }) =>
@@ -44,7 +44,8 @@ export function createShifts(
     putIn: (by, step) =>
       carryOut<DrawerDone>(options, by, step.operationId, cash => {
         const shift = cash.shift(step.shift)
-        if (shift.day < cash.now.today) throw new Refusal('SHIFT_IS', { drawer: shift.drawer, state: 'over' })
+        if (shift.day !== cash.now.today)
+          throw new Refusal('SHIFT_IS', { drawer: shift.drawer, state: 'over' })
         if (!maySell(cash, shift) || (tillOf(shift) ?? terminalId) !== terminalId) throw shiftIs(shift)
         cash.putIn(shift)
         return { action: 'drawer-put-in', ...about(shift), result: { is: 'put-in', shift, isHere: true } }

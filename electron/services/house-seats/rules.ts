@@ -12,7 +12,6 @@ import { holdRulesOf, loadedEvents } from '../../data/replica'
 import { editRecord, found } from '../../terminal/edit-record'
 import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { SellingService } from '../selling'
 import { agenciesAt } from './agencies'
 import { dueAmong, type HeldPlace, heldPlaces } from './held-places'
@@ -25,7 +24,7 @@ export function createRules(options: TerminalParts): Service<'holds', 'list' | '
       const { state } = replica
       const event = found(state.inventories.get(eventId)?.event, 'event', eventId).value
       const places = heldPlaces(state, eventId)
-      const due = new Set(dueAmong(state, event, places, venueClockMs(state.presences, clock.now())))
+      const due = new Set(dueAmong(state, event, places, clock.now()))
       const byTerms = new Map<string, [HeldPlace, ...HeldPlace[]]>()
       for (const place of places) {
         const terms = JSON.stringify(place.why)
@@ -68,7 +67,7 @@ export function releaseByRules(options: TerminalParts & { selling: SellingServic
     for (const { eventId } of loadedEvents(replica.state)) {
       const { state } = replica
       const event = state.inventories.get(eventId)?.event?.value
-      const nowMs = venueClockMs(state.presences, clock.now())
+      const nowMs = clock.now()
       if (!event || !isListed(event, nowMs)) continue
       const rules = holdRulesOf(state)
       const going = heldPlaces(state, eventId).filter(({ why }) => ruleOf(rules, why)?.goesByItself)

@@ -3,8 +3,8 @@ import type { Compare, Connection, Op } from '../../cluster/etcd/model'
 import { readEach, readKeys } from '../../cluster/etcd/read-keys'
 import { absent, put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, noEvent, textAtMost, type User } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { addressFromShop } from '../mail'
 import { orderKey } from '../orders'
 import type { NotificationCause } from './cause'
@@ -53,7 +53,7 @@ export function createDeliver({
     const [first, ...more] = untold.values()
     if (!first) return true
 
-    const at = new Date(venueClockMs(replica.state.presences, clock.now())).toISOString()
+    const at = instantOf(clock)
     const { sentence } = wordingIn(replica.state, languageOf(replica.state, language))
     const entries = [...untold].map(([key, { news }]) => {
       const eventId = typeof news.eventId === 'string' ? news.eventId : noEvent
@@ -96,7 +96,7 @@ export type Tell = (
 
 /** A customer without a record has no inbox. The email sent to them is stored under their first order as proof of notification. */
 export const createTell =
-  ({ connection, replica, clock }: Uses<'connection' | 'replica' | 'clock'>, deliver: Deliver): Tell =>
+  ({ connection, clock }: Uses<'connection' | 'clock'>, deliver: Deliver): Tell =>
   async (guest, cause, compare = []) => {
     if (guest.username !== undefined) return deliver({ username: guest.username, causes: [cause], compare })
     const { address, orders } = guest
@@ -106,7 +106,7 @@ export const createTell =
       orders.map(({ orderId }) => keyspace.mail.key(orderId, cause.id)),
     )
     if (!first || earlier.size > 0) return true
-    const at = new Date(venueClockMs(replica.state.presences, clock.now())).toISOString()
+    const at = instantOf(clock)
     const mail = queueNews([cause], { to: { address }, orderId: first.orderId, language: first.language, at })
     return (await connection.txn({ compare, success: [mail] })).succeeded
   }

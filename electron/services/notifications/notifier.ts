@@ -2,7 +2,6 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { formatVersions, keyspace } from '../../data/keyspace'
 import { type ReplicaState, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { dayAt } from '../../terminal/venue-day'
 import { followEvents } from './announcements'
 import { createDeliver, createTell } from './deliver'
@@ -57,7 +56,7 @@ export function createNotifier(options: NotifierOptions): BackgroundJob {
   let roundAtMs = atOnce
 
   async function lookAt(what: 'round' | 'limits') {
-    const nowMs = venueClockMs(replica.state.presences, clock.now())
+    const nowMs = clock.now()
     venue = isOnDuty(replica.state, terminalId) ? (venue ?? followInventory()) : undefined
     const own = venue
     await own?.subscribers.look(nowMs)

@@ -6,7 +6,6 @@ import { keyspace, type StoredSubscription } from '../../data/keyspace'
 import { availabilityIn, type ReplicaState } from '../../data/replica'
 import { editTries, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { waitingListAt } from '../selling'
 import { linkedRecords, linkedUsernames } from './linked'
 
@@ -55,7 +54,7 @@ export function createSubscriptions({
 }: Uses<'connection' | 'replica' | 'clock'>): Subscriptions {
   const listed = (eventId: string): Event | undefined => {
     const event = replica.state.inventories.get(eventId)?.event?.value
-    const nowMs = venueClockMs(replica.state.presences, clock.now())
+    const nowMs = clock.now()
     return event && event.status !== 'draft' && isListed(event, nowMs) ? event : undefined
   }
 

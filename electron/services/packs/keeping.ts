@@ -3,7 +3,6 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { keyspace } from '../../data/keyspace'
 import { listedEvent, loadedEvents } from '../../data/replica'
 import { trustedNowMs } from '../../terminal/trusted-date'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { readDivision } from './division'
 import type { SavedPacks } from './files'
 import { type OfflinePackDependencies, rulesOf } from './parts'
@@ -52,7 +51,7 @@ export function keepPacks(
     everyMs,
     async work(signal) {
       const [began, done] = [clock.monotonic(), fresh]
-      const nowMs = venueClockMs(replica.state.presences, clock.now())
+      const nowMs = clock.now()
       const saved = new Set((await files.list()).packs.map(({ eventId }) => eventId))
       const comingEvent = (eventId: string, atMs = nowMs) => {
         const event = listedEvent(replica.state.inventories.get(eventId), atMs)

@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { id } from '#shared/base/ids'
 import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { dayAt } from '../../terminal/venue-day'
 import { type MailTemplate, mailKind } from '../mail'
 import { getsSalesMail, stoppable } from '../notifications'
@@ -30,7 +29,7 @@ export function keepPromoterPages(
 
   async function work(): Promise<void> {
     const { state } = replica
-    const nowMs = venueClockMs(state.presences, clock.now())
+    const nowMs = clock.now()
     const at = new Date(nowMs).toISOString()
     const due = new Set<string>()
     for (const { username, email, presenter } of state.organisers.values()) {

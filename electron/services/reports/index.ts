@@ -55,7 +55,11 @@ export const reportsCapability = capability({
   start(terminal: Terminal & ReportDependencies) {
     const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal
     const warehouse = running.add(
-      createWarehouse(() => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }), log),
+      createWarehouse(
+        () => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }),
+        log,
+        terminal.clock.now,
+      ),
     )
     const parts = { ...terminal, warehouse, venue }
     terminal.events.beforeRemoval(eventId => requireNotInBooks(parts, eventId))

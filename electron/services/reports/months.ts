@@ -14,7 +14,6 @@ import type { Actor } from '../../terminal/audit-log'
 import { editTries } from '../../terminal/edit-record'
 import { recordedDoubt, surelyPassedMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { copyIsCurrent, copyReached } from './copy-reached'
 
 type MonthCloseDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock'> & { warehouse: Warehouse }
@@ -31,9 +30,9 @@ const bookedCurrencies = ['orders', 'movements', 'counts', 'payouts', giftsOwed,
 /** Closes months by storing their journal entries. Sales continue meanwhile, and anything missed becomes a correction. */
 export const createMonths = (options: MonthCloseDependencies): Service<'reports', 'closeMonth'> => ({
   async closeMonth(by, { month }) {
-    const { connection, replica, clock } = options
+    const { connection, clock } = options
     const { momentOf } = await venueDays(connection)
-    const today = dayText(momentOf(venueClockMs(replica.state.presences, clock.now())).day)
+    const today = dayText(momentOf(clock.now()).day)
     if (month >= monthOf(today)) throw new Refusal('MONTH_NOT_OVER', {})
     // A closed month cannot be reopened.
     const isInDoubt = recordedDoubt(options.replica, clock.now()) !== undefined

@@ -4,7 +4,6 @@ import { seatName } from '#shared/seasons/card'
 import type { NotRenewed, Renewed } from '#shared/seasons/contract'
 import { type Package, packageLimits } from '#shared/seasons/package'
 import { settingOf } from '../../data/replica'
-import { venueClockMs } from '../../terminal/venue-clock'
 import { nightsOf, type SeasonNight, typeNamed } from './nights'
 import { offerTo, type RenewalOffer } from './offer'
 import { packageOf, type SeasonDependencies } from './parts'
@@ -31,9 +30,6 @@ export interface RenewalPlan {
   /** The result shown to the manager, filled in as the owners are processed. */
   outcome: Renewed
 }
-
-export const nowMs = ({ replica, clock }: SeasonDependencies) =>
-  venueClockMs(replica.state.presences, clock.now())
 
 /** @throws Refusal `SEASON_REFUSED` unless the package has fixed dates and follows another */
 export async function planOf(parts: SeasonDependencies, packageId: string): Promise<RenewalPlan> {
@@ -139,7 +135,7 @@ export function noteRefused(
 type RenewalNights = [SeasonNight, ...SeasonNight[]]
 
 export const nightsNow = (parts: SeasonDependencies, pack: Package): RenewalNights =>
-  nightsOf(parts.replica.state, pack, pack.eventIds, nowMs(parts))
+  nightsOf(parts.replica.state, pack, pack.eventIds, parts.clock.now())
 
 /** The holders of these season tickets, in groups whose seats can be held in one step. @throws Refusal `SEASON_REFUSED` */
 export function partiesOf(nights: RenewalNights, held: readonly { usual: TicketLine }[]): SeasonAttendee[][] {

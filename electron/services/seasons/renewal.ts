@@ -20,7 +20,6 @@ import {
   nightsNow,
   noteHeld,
   noteRefused,
-  nowMs,
   partiesOf,
   planOf,
   type RenewalPlan,
@@ -51,7 +50,7 @@ export function createRenewal(parts: SeasonDependencies): Service<'seasons', 're
     async renew(by, { packageId, until }) {
       const renewal = { ...(await planOf(parts, packageId)), by, until }
       const { pack, outcome } = renewal
-      if (Date.parse(until) <= nowMs(parts)) throw new Refusal('IN_THE_PAST', {})
+      if (Date.parse(until) <= parts.clock.now()) throw new Refusal('IN_THE_PAST', {})
       const { start } = nightsNow(parts, pack)[0].event
       if (Date.parse(until) > Date.parse(start))
         throw new Refusal('SEASON_REFUSED', { reason: 'late-deadline' })

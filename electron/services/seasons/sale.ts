@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import type { SeasonRequest } from '#shared/seasons/contract'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { Approved } from '../selling'
 import { nightsOf, typeNamed } from './nights'
 import { packageOf, type SeasonDependencies } from './parts'
@@ -20,7 +19,7 @@ export function createSale({
     if (!pack.isOnSale) throw new Refusal('SEASON_REFUSED', { reason: 'closed' })
     return {
       pack,
-      nights: nightsOf(replica.state, pack, eventIds, venueClockMs(replica.state.presences, clock.now())),
+      nights: nightsOf(replica.state, pack, eventIds, clock.now()),
     }
   }
 

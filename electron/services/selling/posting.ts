@@ -21,7 +21,8 @@ export interface PostingOptions extends Uses<'replica' | 'clock' | 'terminalId'>
 /**
  * The shift that a sale or step at this till belongs to. The terminal's sequences record which tray is in the till, and
  * every transaction compares them. Nothing can therefore be sold into a tray after it has been taken out, even if that
- * was done from another computer.
+ * was done from another computer. A shift takes sales only on its own day, so one that was opened while the clock was
+ * ahead ends when the clock is corrected.
  * @throws Refusal `NO_SHIFT` if cash moves and there is no tray
  */
 export function shiftFor(
@@ -32,7 +33,7 @@ export function shiftFor(
   const { state } = options.replica
   const shift = sequences.shift && !options.isCounted?.(sequences.shift.number) ? sequences.shift : undefined
   // A payment that began before the end of the day is completed in its original shift.
-  if (shift && (shift.day >= venueToday(state, options.clock) || isSameShift(shift, begunIn(change))))
+  if (shift && (shift.day === venueToday(state, options.clock) || isSameShift(shift, begunIn(change))))
     return shift
   // A refusal sends no transaction, so it would never detect that another computer has taken the old tray out.
   const isOver = shift && tillOf(state.drawers.get(drawerKey(shift.drawer))?.shift) === options.terminalId
@@ -52,7 +53,7 @@ function hasPausedTray({ replica: { state }, clock, terminalId }: PostingOptions
     ({ shift }) =>
       shift?.state === 'paused' &&
       lastStint(shift)?.terminalId === terminalId &&
-      shift.day >= venueToday(state, clock),
+      shift.day === venueToday(state, clock),
   )
 }
 
@@ -86,7 +87,7 @@ export function pausedShiftFor(options: PostingOptions, change: OrderChange): Sh
     if (!shift || !isSameShift(shift, mark) || lastStint(shift)?.terminalId !== terminalId) continue
     // The replica may not show the pause yet.
     const isCounted = shift.state === 'counting' || options.isCounted?.(shift.number)
-    if (!isCounted && shift.day >= venueToday(state, clock)) return markOf(shift)
+    if (!isCounted && shift.day === venueToday(state, clock)) return markOf(shift)
   }
   return undefined
 }

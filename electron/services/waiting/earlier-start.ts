@@ -1,7 +1,7 @@
 import type { Event } from '#shared/events/event'
 import { acceptedEndMs, doorsMs, foyerMinutes } from '#shared/waiting/times'
 import { waitingListAt } from '../selling'
-import { offerOf, venueTimeNow, type WaitingListDependencies } from './parts'
+import { offerOf, type WaitingListDependencies } from './parts'
 
 /** When the start time is brought forward, shortens existing offers so that the places can still go to people in the foyer. */
 export async function shortenOffers(parts: WaitingListDependencies, event: Event): Promise<void> {
@@ -16,7 +16,7 @@ export async function shortenOffers(parts: WaitingListDependencies, event: Event
     )
     const endMs = Math.max(
       entry.call === 'coming' ? acceptedEndMs(event) : doorsMs(event),
-      venueTimeNow(parts) + foyerMinutes * 60_000,
+      parts.clock.now() + foyerMinutes * 60_000,
     )
     if (wasLater && Date.parse(reservedUntil) > endMs)
       await selling.extendReservation(

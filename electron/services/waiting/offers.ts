@@ -14,14 +14,7 @@ import { bypassAt, choose, dueAt, waitingListAt } from '../selling'
 import { shortenOffers } from './earlier-start'
 import { editEntry } from './edit-list'
 import { offerMail, offerMailId } from './letter'
-import {
-  hasOpenOffer,
-  listedEvents,
-  offerMinutesOf,
-  refused,
-  venueTimeNow,
-  type WaitingListDependencies,
-} from './parts'
+import { hasOpenOffer, listedEvents, offerMinutesOf, refused, type WaitingListDependencies } from './parts'
 
 /** Makes the offers that are due and ends expired ones. Every till runs this, but only one till's transaction succeeds. */
 export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
@@ -67,7 +60,7 @@ export function keepOffering(parts: WaitingListDependencies): BackgroundJob {
 async function offerNext(parts: WaitingListDependencies, eventId: string): Promise<boolean> {
   const { connection, replica, customers, selling, clock, terminalId } = parts
   const { state } = replica
-  const nowMs = venueTimeNow(parts)
+  const nowMs = parts.clock.now()
   const event = state.inventories.get(eventId)?.event?.value
   const [due] = bypassAt(state, eventId, nowMs) ? [] : dueAt(state, eventId, nowMs)
   if (!event || !due) return false
@@ -117,7 +110,7 @@ async function releaseOverdue(parts: WaitingListDependencies, eventId: string): 
   )
   if (overdue.length === 0) return
   const { state } = replica
-  const nowMs = venueTimeNow(parts)
+  const nowMs = parts.clock.now()
   const offers = new Set(
     waitingListAt(state, eventId).flatMap(({ orderId, call }) => (call === 'coming' ? [] : orderId)),
   )

@@ -8,7 +8,6 @@ import { usualOfferMinutes } from '#shared/waiting/times'
 import { keyspace, type WaitingListEntry } from '../../data/keyspace'
 import { keptOf, type ReplicaState, settingOf } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
-import { venueClockMs } from '../../terminal/venue-clock'
 import type { Customers } from '../customers'
 import { readOrders } from '../orders'
 import type { Approved, SellingService } from '../selling'
@@ -19,9 +18,6 @@ export interface WaitingListDependencies extends TerminalParts {
   customers: Customers
   settings: SettingsService
 }
-
-export const venueTimeNow = ({ replica, clock }: WaitingListDependencies) =>
-  venueClockMs(replica.state.presences, clock.now())
 
 export const offerMinutesOf = (state: ReplicaState): number =>
   settingOf(state, 'waiting')?.offerMinutes ?? usualOfferMinutes

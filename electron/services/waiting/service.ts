@@ -17,7 +17,6 @@ import {
   isLapsed,
   offerOf,
   refused,
-  venueTimeNow,
   type WaitingListDependencies,
   waitingAgain,
 } from './parts'
@@ -81,7 +80,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
       const { operationId: _, isHere, ...entry } = step
       for (const earlier of [before, ...(await entriesOfDoubles(entry))])
         if (earlier && (!earlier.orderId || (await hasOpenOffer(parts, earlier)))) throw refused('listed')
-      if (typesFor(replica.state, entry, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
+      if (typesFor(replica.state, entry, parts.clock.now()).length === 0) throw refused('no-ticket')
       const kv = found(await connection.get(keyspace.user.key(entry.username)), 'customer', entry.username)
       const { erasedAt, phone, email } = await reachable(connection, { kv, user: keyspace.user.read(kv) })
       if (erasedAt) throw new Refusal('NOT_FOUND', { what: 'customer', id: entry.username })
@@ -101,7 +100,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
     const event = replica.state.inventories.get(step.eventId)?.event?.value
     if (!entry || !event || order?.status !== 'reserved') throw refused('changed')
     const { orderId, reservedUntil = '' } = order
-    const nowMs = venueTimeNow(parts)
+    const nowMs = parts.clock.now()
     const offeredUntil = (entry.call === 'coming' && entry.offeredUntil) || reservedUntil
     const keptMs = Date.parse(reservedUntil)
     const endMs =
@@ -123,7 +122,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
     offer: Order,
   ) {
     const event = replica.state.inventories.get(eventId)?.event?.value
-    const endMs = event && comingEndMs(event, venueTimeNow(parts))
+    const endMs = event && comingEndMs(event, parts.clock.now())
     if (!endMs || endMs >= Date.parse(offer.reservedUntil ?? '')) return
     const step = {
       orderId: offer.orderId,
@@ -140,7 +139,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
       change(by, step, async entry => {
         const { count, ticketType, hasWheelchair, maySitApart, phone = entry.phone } = step
         if (await hasOpenOffer(parts, entry)) throw refused('changed')
-        if (typesFor(replica.state, step, venueTimeNow(parts)).length === 0) throw refused('no-ticket')
+        if (typesFor(replica.state, step, parts.clock.now()).length === 0) throw refused('no-ticket')
         return { count, ticketType, hasWheelchair, maySitApart, phone }
       }),
 
@@ -169,7 +168,7 @@ export function createWaiting(parts: WaitingListDependencies): WaitingListServic
       const { approvedBy } = by
       if (approvedBy === undefined) throw new Refusal('APPROVAL_NEEDED', {})
       if (username && (await offerTo({ eventId, username }))?.payments.length) throw refused('changed')
-      const text = keyspace.bypass.encode({ eventId, terminalId, until: bypassEnd(venueTimeNow(parts)) })
+      const text = keyspace.bypass.encode({ eventId, terminalId, until: bypassEnd(parts.clock.now()) })
       await editList(parts, by, { eventId, operationId }, async () => ({
         success: [put(keyspace.bypass.key(eventId), text)],
         action: 'list-bypassed',

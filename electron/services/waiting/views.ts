@@ -13,14 +13,7 @@ import { statesOf } from '../../terminal/states'
 import { orderIn, orderKey, readOrders } from '../orders'
 import { bypassAt, isHere, typesFor, waitingListAt } from '../selling'
 import { offerMailId } from './letter'
-import {
-  countOf,
-  isLapsed,
-  listedEvents,
-  offerMinutesOf,
-  venueTimeNow,
-  type WaitingListDependencies,
-} from './parts'
+import { countOf, isLapsed, listedEvents, offerMinutesOf, type WaitingListDependencies } from './parts'
 
 type Unanswered = 'mailed' | 'to-call'
 
@@ -97,13 +90,13 @@ export async function readList(parts: WaitingListDependencies, eventId: string):
     const person = { username, name, phone: entry.phone ?? phone, email, isHere: isHere(entry, event) }
     return { ...wished.parse(entry), ...person, standing: status, orderId, lapse, offer }
   })
-  const types = typesFor(state, { eventId, count: 1 }, venueTimeNow(parts))
+  const types = typesFor(state, { eventId, count: 1 }, parts.clock.now())
   return {
     wishes: entries,
     doorsAt: new Date(doorsMs(event)).toISOString(),
     offerMinutes: offerMinutesOf(state),
     ticketTypes: types.map(({ type, name, sells }) => ({ type, name, isSeated: sells.by === 'zones' })),
-    bypass: bypassAt(state, eventId, venueTimeNow(parts)),
+    bypass: bypassAt(state, eventId, parts.clock.now()),
   }
 }
 
@@ -132,7 +125,7 @@ export async function readFigures(parts: WaitingListDependencies): Promise<{ lis
       missedInFoyer: all.filter(
         ({ entry, lapse }) => lapse?.why === 'to-call' && event && isHere(entry, event),
       ).length,
-      bypass: bypassAt(state, eventId, venueTimeNow(parts)),
+      bypass: bypassAt(state, eventId, parts.clock.now()),
     }
   })
   return { lists: await Promise.all(lists) }

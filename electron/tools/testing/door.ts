@@ -14,20 +14,24 @@ import { type DoorFollowOptions, followCluster } from '../../services/door/follo
 import { createLink } from '../../services/door/link'
 import { found } from '../../terminal/edit-record'
 import { Running } from '../../terminal/running'
+import { createVenueClock, type VenueClock } from '../../terminal/venue-clock'
 
 export type TestDoor = Awaited<ReturnType<typeof startDoor>>
 
 /** Opens a door on a headless terminal and loads its list, without starting its background jobs. */
 export async function startDoor(
-  terminal: Omit<DoorFollowOptions, 'door'> & Parameters<typeof createLink>[0] & { waitMs?: number },
+  terminal: Omit<DoorFollowOptions, 'door' | 'clock'> &
+    Parameters<typeof createLink>[0] & { waitMs?: number },
   choice: Partial<DoorChoice>,
 ) {
   const ownDir = await mkdtemp(join(tmpdir(), 'box-office-door-'))
   const running = new Running()
   running.atEnd(() => rm(ownDir, { recursive: true, force: true }))
-  const door = await openDoor({ ...terminal, ownDir, running })
+  const clock =
+    'computer' in terminal.clock ? (terminal.clock as VenueClock) : createVenueClock(terminal.clock)
+  const door = await openDoor({ ...terminal, clock: clock.computer, ownDir, running })
   const link = createLink(terminal, door)
-  const following = running.add(followCluster({ ...terminal, door }))
+  const following = running.add(followCluster({ ...terminal, clock, door }))
   running.add(link.handingIn)
   door.connect(link)
   await door.post.open({ admitsSales: false, ...choice }, 'usher')

@@ -15,6 +15,7 @@ import { createAuditLog } from '../../terminal/audit-log'
 import { impatient } from '../../terminal/patience'
 import { Running } from '../../terminal/running'
 import { startCapabilities } from '../../terminal/start'
+import { createVenueClock } from '../../terminal/venue-clock'
 import { caughtUp, withHeartbeat } from './caught-up'
 import type { TestCluster } from './cluster'
 import { quietLog } from './log'
@@ -64,7 +65,8 @@ export async function startTerminal(
   cluster: Pick<TestCluster, 'connection'>,
   options: TestTerminalOptions,
 ): Promise<TestTerminal> {
-  const { id = 'T01', namespace, endpoints, holdTtlMs = 60_000, clock = systemClock, version } = options
+  const { id = 'T01', namespace, endpoints, holdTtlMs = 60_000, version } = options
+  const clock = createVenueClock(options.clock ?? systemClock)
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-terminal-')))
   const connection = cluster.connection(namespace, { seed: id, ...(endpoints && { endpoints }) })
   const replica = createReplica({ connection, log: quietLog, now: () => clock.now() })
@@ -74,6 +76,8 @@ export async function startTerminal(
   const running = new Running()
   const ending = new AbortController()
   await replica.ready
+  // Not awaited, because the heartbeats that tests write by hand never arrive a second time.
+  void clock.follow(replica, id)
   const terminal = await startCapabilities(withoutDevices, 'training', {
     connection,
     replica,

@@ -3,6 +3,7 @@ import { whyOver } from '#shared/codes/gift-end'
 import { possibleNow } from '../../features/selling/keys/commands'
 import { keyOf } from '../../features/selling/keys/keys'
 import { terminal } from '../../transport'
+import { venueNow } from '../../ui/dates'
 import { foundOrderPath } from '../../ui/paths'
 import type { ScannerBurst } from '../../ui/scanner/bursts'
 import { appText, formatMoney, refusalText } from '../../ui/text'
@@ -58,7 +59,7 @@ async function open({ is, code }: Recognised): Promise<ScanDestination> {
     }
     case 'gift': {
       const gift = await terminal.codes.gift({ code })
-      const reason = whyOver(gift, Date.now())
+      const reason = whyOver(gift, venueNow())
       if (reason || gift.balanceMinor === 0)
         return { says: refusalText.GIFT_TOO_LOW({ ...gift, reason }).what }
       return { says: text.gift(formatMoney(gift.balanceMinor, gift.currency)) }

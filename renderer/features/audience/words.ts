@@ -3,7 +3,7 @@
 import type { Language } from '#shared/base/language'
 import * as english from '#shared/languages/en/audience'
 import type { Availability } from '#shared/selling/availability'
-import { daysBetween } from '../../ui/dates'
+import { daysBetween, venueNow } from '../../ui/dates'
 import { catalogue, inPageLanguage, speak } from '../../ui/text/language'
 
 export { named } from '../../ui/text/own-names'
@@ -31,7 +31,7 @@ export const timeOf = (instant: Instant) => date(instant, { hour: '2-digit', min
 
 /** `Today`, `Tomorrow`, or a date such as `Fri 4 Dec` or `Friday 4 December`. Includes the year if it would be ambiguous. */
 export function dayOf(instant: Instant, length: 'short' | 'long' = 'short'): string {
-  const days = daysBetween(Date.now(), instant, timeZone)
+  const days = daysBetween(venueNow(), instant, timeZone)
   if (days === 0) return catalogue.commonText.today
   if (days === 1) return catalogue.commonText.tomorrow
   const isFar = Math.abs(days) > 180

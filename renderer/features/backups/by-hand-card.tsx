@@ -5,7 +5,7 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { CopyButton } from '../../ui/copy-button'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { backupsText } from '../../ui/text/later'
 import { useRead } from '../../ui/use-latest'
@@ -15,7 +15,7 @@ const text = backupsText.byHand
 /** The commands for restoring a cluster that runs on other machines. */
 export function ByHandCard({ backup: { name, takenAt }, onClose }: { backup: Backup; onClose(): void }) {
   const timeZone = useTimeZone()
-  const [opened] = useState(Date.now)
+  const [opened] = useState(venueNow)
   const { answer, state } = useRead(() => terminal.backups.commands({ name }), name)
   return (
     <Card

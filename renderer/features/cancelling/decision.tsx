@@ -9,7 +9,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { DateTimeField } from '../../ui/date-time-field'
-import { daysBetween, fullMoment } from '../../ui/dates'
+import { daysBetween, fullMoment, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
@@ -80,9 +80,9 @@ function Cancel({ concerned, onDone, onLeave }: ActProps) {
   const timeZone = useTimeZone()
   const { start } = concerned.event
   const warning =
-    daysBetween(start, Date.now(), timeZone) > 0
+    daysBetween(start, venueNow(), timeZone) > 0
       ? cancel.isPast(fullMoment(start, timeZone))
-      : doorsMs(concerned.event) <= Date.now() && cancel.hasBegun
+      : doorsMs(concerned.event) <= venueNow() && cancel.hasBegun
   const ask = cancel.ask(tickets, formatMoney(sumsOf(concerned).openMinor, currency))
   return (
     <>
@@ -116,12 +116,12 @@ function Postpone({ concerned, onDone, onLeave }: ActProps) {
     const wrong =
       momentProblem(typed, timeZone) ??
       (Date.parse(start) === Date.parse(seenStart) ? postpone.same : undefined) ??
-      (Date.parse(start) <= Date.now() ? postpone.past : undefined)
+      (Date.parse(start) <= venueNow() ? postpone.past : undefined)
     setProblem(wrong)
     if (wrong) return
     const months = Math.round((Date.parse(start) - Date.parse(seenStart)) / monthMs)
     const ofDate = [
-      Date.parse(seenStart) < Date.now() ? postpone.isPast(fullMoment(seenStart, timeZone)) : undefined,
+      Date.parse(seenStart) < venueNow() ? postpone.isPast(fullMoment(seenStart, timeZone)) : undefined,
       isEarlier(start) ? postpone.earlier.warning(fullMoment(seenStart, timeZone)) : undefined,
       months >= farMonths ? postpone.far(months) : undefined,
     ]

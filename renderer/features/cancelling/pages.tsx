@@ -6,6 +6,7 @@ import { mayCall } from '#shared/users/roles'
 import { useUser } from '../../stores/session'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
+import { venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeysWait } from '../../ui/next-screen'
 import { Page } from '../../ui/page'
@@ -95,7 +96,7 @@ function Standing({
       tone="ok"
       title={standing.postponed(whenOf({ start: postponement.from }, timeZone), whenOf(event, timeZone))}
     >
-      {Date.now() < Date.parse(event.doors ?? event.start) ? standing.stayValid : standing.tooLate}{' '}
+      {venueNow() < Date.parse(event.doors ?? event.start) ? standing.stayValid : standing.tooLate}{' '}
       {doubleSales > 0 && <strong>{standing.clashes(doubleSales)}</strong>}{' '}
       {isManager && event.plan && (
         <Link href={performancePath(event.eventId)} className="text-accent underline">

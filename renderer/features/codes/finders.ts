@@ -1,5 +1,6 @@
 import { whyOver } from '#shared/codes/gift-end'
 import { terminal } from '../../transport'
+import { venueNow } from '../../ui/dates'
 import type { Finder } from '../../ui/finder'
 import { orderPath } from '../../ui/paths'
 import { formatMoney, refusalText } from '../../ui/text'
@@ -10,7 +11,7 @@ export const giftCard: Finder['find'] = async (text, signal) => {
   if (!/[\d-]/.test(text)) return []
   const gift = await terminal.codes.gift({ code: text }, { signal })
   const { code, balanceMinor, currency, orderId } = gift
-  const reason = whyOver(gift, Date.now())
+  const reason = whyOver(gift, venueNow())
   const title = reason ? refusalText.GIFT_TOO_LOW({ ...gift, reason }).what : code
   const path = orderId ? orderPath(orderId) : '/counter'
   return [{ id: code, title, aside: formatMoney(balanceMinor, currency), path }]

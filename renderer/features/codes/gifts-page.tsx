@@ -5,7 +5,7 @@ import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
-import { fullMoment } from '../../ui/dates'
+import { fullMoment, venueNow } from '../../ui/dates'
 import { Money } from '../../ui/money'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
@@ -80,7 +80,7 @@ export function GiftsPage() {
                   cell: ({ balanceMinor, currency, state: stands, until, replacedBy }) =>
                     replacedBy ? (
                       <Tag>{codesText.blocking.replaced}</Tag>
-                    ) : balanceMinor === 0 && hasEnded({ until }, Date.now()) ? (
+                    ) : balanceMinor === 0 && hasEnded({ until }, venueNow()) ? (
                       <Tag>{text.ended}</Tag>
                     ) : balanceMinor === 0 ? (
                       <Tag>{stands === 'unpaid' || stands === 'cancelled' ? text[stands] : text.usedUp}</Tag>

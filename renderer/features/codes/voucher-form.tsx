@@ -9,7 +9,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { DateTimeField } from '../../ui/date-time-field'
-import { shortDay, timeOfDay } from '../../ui/dates'
+import { shortDay, timeOfDay, venueNow } from '../../ui/dates'
 import { exactEdit } from '../../ui/exact-edit'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
@@ -44,7 +44,7 @@ export function VoucherForm({ changed, currency, onDone, onStale, onKeep }: Vouc
   const [tries] = useState(createTryIds)
   const { draft, problems, field, set, action, made, submit } = useForm({
     blank: () => seen ?? newVoucher(),
-    problemsOf: typed => voucherProblems(typed, timeZone, currency, seen ? undefined : Date.now()),
+    problemsOf: typed => voucherProblems(typed, timeZone, currency, seen ? undefined : venueNow()),
     keptAs: seen ? undefined : 'new-voucher',
     async send(sent) {
       const wanted = voucherFrom(sent, timeZone, currency)

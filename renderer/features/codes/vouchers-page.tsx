@@ -5,7 +5,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
-import { shortDay } from '../../ui/dates'
+import { shortDay, venueNow } from '../../ui/dates'
 import { Page } from '../../ui/page'
 import { Table } from '../../ui/table'
 import { formatMoney } from '../../ui/text'
@@ -116,7 +116,7 @@ function VoucherTable(props: {
           title: text.columns.window,
           className: 'text-ink-soft whitespace-nowrap',
           cell: ({ from, until }) =>
-            hasEnded({ until }, Date.now()) ? (
+            hasEnded({ until }, venueNow()) ? (
               <Tag>{codesText.gifts.ended}</Tag>
             ) : (
               [

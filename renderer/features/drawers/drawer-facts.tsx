@@ -54,8 +54,8 @@ export function DrawerFacts({ venue, drawer }: { venue: DrawersState; drawer: Dr
       {provisional ? (
         <ProvisionalNote count={provisional} />
       ) : (
-        days > 0 && (
-          <Callout tone="warn" title={text.unclosed(days)}>
+        days !== 0 && (
+          <Callout tone="warn" title={days > 0 ? text.unclosed(days) : text.datedAhead(-days)}>
             {text.unclosedNext}
           </Callout>
         )

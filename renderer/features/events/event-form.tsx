@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { EventChoices } from '#shared/events/make-events'
 import { useTimeZone } from '../../stores/terminal'
+import { venueNow } from '../../ui/dates'
 import { eventsText } from '../../ui/text/later'
 import { useChecked } from '../../ui/use-form'
 import { AreaFields } from './area-fields'
@@ -43,7 +44,7 @@ export function EventForm(props: EventFormProps) {
   const findProblems = (): EventProblems => {
     const { isPublished } = planIn(choices, draft.plan) ?? {}
     const licence = licenceFor(choices, draft)
-    const { start, ...others } = draftProblems(draft, { nowMs: Date.now(), timeZone, standing, licence })
+    const { start, ...others } = draftProblems(draft, { nowMs: venueNow(), timeZone, standing, licence })
     const isRetired = isNew && draft.plan && !isPublished
     return {
       ...others,
@@ -55,7 +56,7 @@ export function EventForm(props: EventFormProps) {
   const { problems: found, submit } = useChecked(findProblems, onSend)
   // Show this error without waiting for Save, because no other date would be valid either.
   const { longOver } = eventsText.problems
-  const isLongOver = startProblem(draft.details.start, standing, Date.now(), timeZone) === longOver
+  const isLongOver = startProblem(draft.details.start, standing, venueNow(), timeZone) === longOver
   const problems: EventProblems = isLongOver ? { ...found, start: longOver } : found
   const hasHalls = draft.plan !== undefined || choices.plans.some(plan => plan.isPublished)
   // With a seating plan the places are already defined, so the prices are shown first.

@@ -9,7 +9,7 @@ import { type PlannedInventory, showInventory, useInventory } from '../../stores
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { useHelpTopic } from '../../ui/help-topic'
 import { Page } from '../../ui/page'
@@ -45,7 +45,7 @@ export function EventPage({ eventId }: { eventId: string }) {
   const { choices, state, again } = useChoices(JSON.stringify(shown?.event.plan))
   const timeZone = useTimeZone()
   const [, navigate] = useLocation()
-  const when = shown && dayAndTime(shown.event.start, Date.now(), timeZone)
+  const when = shown && dayAndTime(shown.event.start, venueNow(), timeZone)
   const plan = choices && planIn(choices, shown?.event.plan)
   const where = plan ? text.plan.name(plan.hallName, plan.layoutName, plan.version) : shown?.event.location
   return (
@@ -81,7 +81,7 @@ function LiveEvent({
   const timeZone = useTimeZone()
   const { event } = inventory
   const now = draftOf(inventory, timeZone)
-  const others = stillToCome(event, choices.schedule, Date.now()).filter(one => one.eventId !== event.eventId)
+  const others = stillToCome(event, choices.schedule, venueNow()).filter(one => one.eventId !== event.eventId)
   const { action, edited, edit, reach, setReach, lacking, changesIn, overlaps, saved } = useSaving(
     event,
     others,
@@ -100,7 +100,7 @@ function LiveEvent({
     closesLate: closesLate(now.details, timeZone),
   }
   const { start } = draft.details
-  const isPostponed = start !== firstStart && !startProblem(start, standing, Date.now(), timeZone)
+  const isPostponed = start !== firstStart && !startProblem(start, standing, venueNow(), timeZone)
   const [isAsked, setAsked] = useState(false)
   const showsHolders = isPostponed || isAsked
   const withTimesMoved = usePostponing(draft)
@@ -127,7 +127,7 @@ function LiveEvent({
             <Button onClick={() => setAsked(true)}>{text.holders.all}</Button>
           )}
           <SaleCard inventory={inventory} />
-          {Date.parse(event.start) < Date.now() && (
+          {Date.parse(event.start) < venueNow() && (
             <Link
               href={`/manage/blanks/${encodeURIComponent(event.eventId)}`}
               className="text-accent underline"

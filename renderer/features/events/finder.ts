@@ -3,7 +3,7 @@ import { answersTo } from '#shared/base/folded'
 import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
-import { dayAndYear, timeOfDay } from '../../ui/dates'
+import { dayAndYear, timeOfDay, venueNow } from '../../ui/dates'
 import { mostOfAKind, type SearchResult } from '../../ui/finder'
 import { productionPath, productionReportPath } from '../../ui/paths'
 import { productionText as text } from '../../ui/text/later'
@@ -23,7 +23,7 @@ export async function findInProgramme(typed: string): Promise<SearchResult[]> {
       ? {}
       : await terminal.events.list({ which: 'over', text: typed, offset: 0, limit: mostOfAKind })
   // The list also matches on location, type or date alone, so filter its results by name.
-  const withoutDate = daysNamed(typed, Date.now(), timeZoneNow())?.rest || typed
+  const withoutDate = daysNamed(typed, venueNow(), timeZoneNow())?.rest || typed
   const named = [...coming, ...past.filter(({ name }) => answersTo(withoutDate, name))]
   const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
     if (!next) return []

@@ -9,7 +9,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
-import { dayKey } from '../../ui/dates'
+import { dayKey, venueNow } from '../../ui/dates'
 import { eventsText, productionText } from '../../ui/text/later'
 import { unsavedDrafts } from '../../ui/use-unsaved'
 import { SaveBar } from '../settings/parts/save-bar'
@@ -57,7 +57,7 @@ interface NewEventProps {
 /** The form for a new event, or for several performances of one production. */
 export function NewEvent({ origin, choices, first, original, isSeries, onFailed }: NewEventProps) {
   const timeZone = useTimeZone()
-  const today = dayKey(Date.now(), timeZone)
+  const today = dayKey(venueNow(), timeZone)
   const played = isSeries ? kinOf(first, choices.schedule, original?.event).performances : []
   const [begins, ...later] = played.map(({ start }) => dayKey(start, timeZone)).sort()
   const run = begins ? { begins, dayAfter: daysAfter(later.at(-1) ?? begins, 1) } : undefined

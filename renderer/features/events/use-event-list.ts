@@ -4,6 +4,7 @@ import type { ManagedEvent } from '#shared/events/make-events'
 import { useEvents } from '../../stores/events'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
+import { venueNow } from '../../ui/dates'
 import { useLatest } from '../../ui/use-latest'
 
 export type Which = 'coming' | 'drafts' | 'over'
@@ -24,7 +25,7 @@ export function useEventList(which: Which, text: string) {
     if (which !== 'coming') void run(which, text, [])
   }, [which, text, run])
   const coming = useMemo(
-    () => ids.flatMap(id => byId.get(id) ?? []).filter(eventSeeker(text, Date.now(), timeZone)),
+    () => ids.flatMap(id => byId.get(id) ?? []).filter(eventSeeker(text, venueNow(), timeZone)),
     [ids, byId, text, timeZone],
   )
   const found = answer?.which === which ? answer : undefined

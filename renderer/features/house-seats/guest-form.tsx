@@ -10,6 +10,7 @@ import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
+import { venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { Select } from '../../ui/select'
@@ -26,7 +27,7 @@ const text = laterText.guestListsText
 const keyOf = ({ why }: HouseSeatHold) => JSON.stringify(why)
 /** A place that is returned to an expired hold stays in the hold for a few seconds. */
 const isOver = ({ releaseAt }: HouseSeatHold['why']) =>
-  releaseAt !== undefined && Date.parse(releaseAt) <= Date.now()
+  releaseAt !== undefined && Date.parse(releaseAt) <= venueNow()
 
 /** The hold most recently used for guests, keyed by performance. */
 const lastUsed = new Map<string, string>()

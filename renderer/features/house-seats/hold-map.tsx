@@ -8,6 +8,7 @@ import { zoneColour } from '../../seat-map/palette'
 import { seatAt } from '../../seat-plan/plan'
 import type { PlannedInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
+import { venueNow } from '../../ui/dates'
 import { laterText } from '../../ui/text/later'
 import { seatOffersOf } from '../selling/event/seat-offers'
 import { describeSeat } from '../selling/seat-map/describe'
@@ -25,7 +26,7 @@ export function HoldMap(props: {
   const { plan, areas, event, zones, ticketTypes, holdRules } = inventory
   const { grid, board } = useMemo(() => ({ grid: gridIndexOf(plan), board: createBoard(plan) }), [plan])
   const offers = useMemo(
-    () => offersOf({ event, ticketTypes }, Date.now(), timeZoneNow()),
+    () => offersOf({ event, ticketTypes }, venueNow(), timeZoneNow()),
     [event, ticketTypes],
   )
   const zoneColours = useMemo(() => {

@@ -5,6 +5,7 @@ import type { AreaPlace } from '../../seat-map/occupancy/looks'
 import { areaOf, type SeatPlan, seatAt } from '../../seat-plan/plan'
 import type { PlannedInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
+import { venueNow } from '../../ui/dates'
 import { named } from '../../ui/text'
 import { seatsInWords } from '../selling/seat-map/choosing'
 
@@ -63,7 +64,7 @@ export function placesInWords({ areas, plan }: PlannedInventory, places: readonl
 /** The default ticket for each of these places, if the place is on sale. */
 export function ticketsFor(inventory: PlannedInventory, places: readonly AreaPlace[]) {
   const { plan, event } = inventory
-  const offers = offersOf(inventory, Date.now(), timeZoneNow()).filter(({ whyNot }) => !whyNot)
+  const offers = offersOf(inventory, venueNow(), timeZoneNow()).filter(({ whyNot }) => !whyNot)
   return places.flatMap(({ areaId, slot }) => {
     const seat = seatAt(plan, { areaId, slot })
     const offer =

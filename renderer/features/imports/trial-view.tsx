@@ -7,6 +7,7 @@ import type { VenueTerms } from '#shared/imports/venue-terms'
 import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { CheckBox } from '../../ui/check-box'
+import { venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
 import { importsText as text } from '../../ui/text/later'
@@ -46,7 +47,7 @@ export function TrialView({ file, table, venue, onSheet, onLeave }: PreviewViewP
   const choices = useChoices(table, venue)
   const { columns, answers, seems } = choices
   const understood = useMemo(
-    () => columns && understand(table, { ...columns, answers, fileName, venue, nowMs: Date.now() }),
+    () => columns && understand(table, { ...columns, answers, fileName, venue, nowMs: venueNow() }),
     [table, columns, answers, fileName, venue],
   )
   const { run, write, tryAgain, stop } = useRun(understood?.found, fileName)

@@ -8,7 +8,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { CheckBox } from '../../ui/check-box'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { KeyedButton } from '../../ui/keyed-button'
 import { MailMessage } from '../../ui/mail-message'
@@ -42,7 +42,7 @@ export function OutboxPage() {
               <Callout tone="warn" title={text.stopped}>
                 <p>
                   {mailText.causes[stop.cause]}{' '}
-                  {stop.tryAt && mailText.nextTry(dayAndTime(stop.tryAt, Date.now(), timeZone))}
+                  {stop.tryAt && mailText.nextTry(dayAndTime(stop.tryAt, venueNow(), timeZone))}
                 </p>
                 {stop.answer && (
                   <p className="select-text text-meta wrap-anywhere">{mailText.answer(stop.answer)}</p>

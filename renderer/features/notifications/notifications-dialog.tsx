@@ -6,7 +6,7 @@ import { useUser } from '../../stores/session'
 import { useTimeZone } from '../../stores/terminal'
 import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { floatingLook } from '../../ui/floating-look'
 import { giveFocusBack } from '../../ui/focus-back'
 import { closeOverlay } from '../../ui/overlay'
@@ -53,7 +53,7 @@ export function NotificationsDialog() {
                   <div className="grid min-w-0">
                     <p className="wrap-anywhere">{says}</p>
                     <time dateTime={at} className="text-ink-faint text-meta">
-                      {dayAndTime(at, Date.now(), timeZone)}
+                      {dayAndTime(at, venueNow(), timeZone)}
                     </time>
                   </div>
                   {!isRead && <Tag tone="warn">{text.unread}</Tag>}

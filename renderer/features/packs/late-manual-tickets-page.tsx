@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { useParams } from 'wouter'
 import { showInventory, useInventory } from '../../stores/inventory'
 import { useTimeZone } from '../../stores/terminal'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { Page } from '../../ui/page'
 import { decodedPart } from '../../ui/paths'
 import { eventsText } from '../../ui/text/later'
@@ -20,7 +20,7 @@ export function LateManualTicketsPage() {
   return (
     <Page
       title={event?.name ?? eventsText.title}
-      intro={event && dayAndTime(event.start, Date.now(), timeZone)}
+      intro={event && dayAndTime(event.start, venueNow(), timeZone)}
       before={<BackLink href="/manage/events" label={eventsText.back} />}
     >
       {event && <ManualTicketsCard event={event} />}

@@ -1,5 +1,6 @@
 import type { EventSummary } from '#shared/events/contract'
 import { salesEndMs } from '#shared/events/event'
+import { venueNow } from '../../ui/dates'
 import { EveningFigure } from '../../ui/evening-figure'
 import { laterText } from '../../ui/text/later'
 import { useManualTickets, usePack } from './use-pack'
@@ -12,7 +13,7 @@ export function PackSummary({ event }: { event: EventSummary }) {
     useManualTickets(event.eventId).value?.blanks.filter(({ state }) => state !== 'void') ?? []
   const doubleSales = manualTickets.filter(({ state }) => state === 'clash').length
   const typed = manualTickets.length > 0 && `${text.blanks.typed}, ${text.blanks.clashes(doubleSales)}`
-  const isSelling = event.status !== 'cancelled' && Date.now() < salesEndMs(event)
+  const isSelling = event.status !== 'cancelled' && venueNow() < salesEndMs(event)
   const warning =
     (pack?.saved?.paper === 'failed' && text.notPrinted) ||
     (isSelling && pack?.leftOut?.length && text.leftOut(pack.leftOut)) ||

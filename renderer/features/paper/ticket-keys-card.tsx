@@ -6,7 +6,7 @@ import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { settingsText } from '../../ui/text/later'
@@ -60,7 +60,7 @@ function KeyRow({
   const { publicKey, since, revokedAt, revokedBy = '', reason = '' } = ticketKey
   const [isAsking, setAsking] = useState(false)
   const timeZone = useTimeZone()
-  const when = (instant: string) => dayAndTime(instant, Date.now(), timeZone)
+  const when = (instant: string) => dayAndTime(instant, venueNow(), timeZone)
   const state = revokedAt ? 'revoked' : isNewest ? 'inUse' : 'earlier'
   return (
     <li className="border-line border-t first:border-t-0">

@@ -7,7 +7,7 @@ import { placesInWords } from '../../sale/rules/row-seats'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { showDocument } from '../../ui/documents'
 import { FailureCallout } from '../../ui/failure-callout'
 import { keysWaitFor } from '../../ui/next-screen'
@@ -86,13 +86,13 @@ export async function markHere(
 }
 
 export async function extend(row: Collection, start: string): Promise<CollectionNotice> {
-  const untilMs = extendedMs(Date.parse(row.reservedUntil ?? start), Date.parse(start), Date.now())
+  const untilMs = extendedMs(Date.parse(row.reservedUntil ?? start), Date.parse(start), venueNow())
   await terminal.orders.extendReservation({
     orderId: row.orderId,
     operationId: newId(),
     until: new Date(untilMs).toISOString(),
   })
-  return { tone: 'ok', title: text.extended(nameOf(row), dayAndTime(untilMs, Date.now(), timeZoneNow())) }
+  return { tone: 'ok', title: text.extended(nameOf(row), dayAndTime(untilMs, venueNow(), timeZoneNow())) }
 }
 
 export async function release(row: Collection): Promise<CollectionNotice> {

@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import type { OrderRow } from '#shared/orders/find-orders'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { orderPath } from '../../ui/paths'
 import { refundedOf, StatusTag } from '../../ui/status-tag'
 import { named } from '../../ui/text'
@@ -51,7 +51,7 @@ export function OtherOrders({ eventId, typed, alike, onName }: OtherOrdersProps)
           >
             <bdi className="text-accent text-label">{row.customerName ?? row.buyer?.name ?? row.number}</bdi>
             <span className="truncate text-ink-soft">
-              {event && `${named(event.eventName)} · ${dayAndTime(event.eventStart, Date.now(), timeZone)}`}
+              {event && `${named(event.eventName)} · ${dayAndTime(event.eventStart, venueNow(), timeZone)}`}
             </span>
             <StatusTag status={row.status} invoiced={row.isInvoiced} refunded={refundedOf(row)} />
           </Link>

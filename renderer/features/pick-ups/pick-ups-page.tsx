@@ -11,6 +11,7 @@ import { type Collection, isAwaited, isOverdue, isToHandOut, isToPay } from '#sh
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { ConfirmPrompt, confirmIfNeeded, useIsAnswerKey } from '../../ui/confirm-prompt'
+import { venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { KeyedButton } from '../../ui/keyed-button'
@@ -211,7 +212,7 @@ function RowActs({
     lists?.some(list => list.eventId === eventId && list.waiting > 0),
   )
   const releaseWarning =
-    doubt || (isWanted && !row.isOfHold && !isOverdue(row, Date.now()) && text.othersWait(nameOf(row)))
+    doubt || (isWanted && !row.isOfHold && !isOverdue(row, venueNow()) && text.othersWait(nameOf(row)))
   const passOn = () =>
     confirmIfNeeded(doubt || waitingText.askPassOn(row.name ?? row.number), () => run(() => release(row)))
   // The same shortcut that releases any other reservation.

@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { useTimeZone } from '../../stores/terminal'
 import { Callout } from '../../ui/banner'
-import { dayAndTime } from '../../ui/dates'
+import { dayAndTime, venueNow } from '../../ui/dates'
 import { KeyedButton } from '../../ui/keyed-button'
 import { tonightPath, withWaitingEntryOf } from '../../ui/paths'
 import { laterText } from '../../ui/text/later'
@@ -47,7 +47,7 @@ export function WithoutPlaces({
               {[
                 entry.name,
                 statusInWords(entry),
-                entry.lapse && dayAndTime(entry.lapse.at, Date.now(), timeZone),
+                entry.lapse && dayAndTime(entry.lapse.at, venueNow(), timeZone),
                 entry.isHere && text.isHere,
               ]
                 .filter(Boolean)

@@ -9,6 +9,7 @@ import {
 } from '../../sale/rules/offers'
 import { type InventoryFacts, type PlannedInventory, useInventory } from '../../stores/inventory'
 import { timeZoneNow } from '../../stores/terminal'
+import { venueNow } from '../../ui/dates'
 import { useNow } from '../../ui/use-now'
 import { useDesk } from './desk'
 
@@ -41,7 +42,7 @@ function choiceOf(
 export function currentChoice(): EventSelection | undefined {
   const state = useInventory.getState()
   return state.status === 'shown'
-    ? choiceOf(state.inventory, useDesk.getState().ticketType, Date.now())
+    ? choiceOf(state.inventory, useDesk.getState().ticketType, venueNow())
     : undefined
 }
 

@@ -7,7 +7,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button, IconButton } from '../../ui/button'
 import { Tag } from '../../ui/chip'
-import { dayAndTime, dayAndYear } from '../../ui/dates'
+import { dayAndTime, dayAndYear, venueNow } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { tillsText as text } from '../../ui/text/later'
@@ -51,7 +51,7 @@ export function TillRow({ till, addresses = [] }: { till: SellingTill; addresses
     name && computer,
     isOwn && text.own,
     running && text.version(till.version),
-    invited && text.invited(dayAndTime(invited.since, Date.now(), timeZone)),
+    invited && text.invited(dayAndTime(invited.since, venueNow(), timeZone)),
     invited && (invited.isRenewing ? text.renewing : text.until(dayAndYear(invited.until, timeZone))),
   ].filter(Boolean)
   const end = () => setOpen(undefined)

@@ -4,7 +4,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { Released } from '#shared/selling/contract'
 import { placeLost } from '#shared/selling/rivals'
-import { dayAndTime, dayKey, performanceName, timeOfDay } from '../../ui/dates'
+import { dayAndTime, dayKey, performanceName, timeOfDay, venueNow } from '../../ui/dates'
 import { named, tillText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import type { TillState } from '../till-store'
@@ -242,7 +242,7 @@ export function besideNotice(byHand: readonly TicketLine[], beside: number, coun
 
 /** Reports that another customer's expired reservation was released to make room for this customer. */
 export function releasedNotice({ name = '', until, number }: Released, timeZone: string): Notice {
-  const now = Date.now()
+  const now = venueNow()
   const isToday = dayKey(until, timeZone) === dayKey(now, timeZone)
   const since = isToday ? timeOfDay(until, timeZone) : dayAndTime(until, now, timeZone)
   return { tone: 'warn', ...tillText.released(name, since, number) }

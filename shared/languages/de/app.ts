@@ -98,9 +98,9 @@ export const appText: Catalogue['appText'] = {
       `Die Uhren dieser Kasse und von ${terminalId} weichen um ${duration(Math.abs(aheadMs))} ab`,
     own: aheadMs => `Die Uhr dieser Kasse geht ${off(aheadMs)}`,
     ownNext:
-      'Sie können weiter verkaufen, doch die Verkäufe erhalten eine falsche Zeit. Stellen Sie die Uhr des Computers, oder rufen Sie einen Admin.',
+      'Sie können weiter verkaufen, denn diese Kasse nutzt die Zeit der anderen Computer. Stellen Sie die Uhr des Computers, oder rufen Sie einen Admin.',
     differNext:
-      'Sie können weiter verkaufen, doch eine der Kassen bucht mit falscher Zeit. Vergleichen Sie beide mit einem Handy, und stellen Sie die falsche Uhr.',
+      'Sie können weiter verkaufen, doch Verkäufe erhalten womöglich eine falsche Zeit. Vergleichen Sie beide mit einem Handy, und stellen Sie die falsche Uhr.',
   },
   alerts: {
     title: 'Kasse',

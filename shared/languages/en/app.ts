@@ -104,9 +104,9 @@ export const appText = {
     own: (aheadMs: number) =>
       `This till’s clock is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'slow' : 'fast'}`,
     ownNext:
-      'You can keep selling, but sales will be recorded with the wrong time. Set the time in this computer’s settings, or call an admin.',
+      'You can keep selling, because this till uses the other computers’ time. Set the time in this computer’s settings, or call an admin.',
     differNext:
-      'You can keep selling, but one of the tills is recording the wrong time. Check both clocks against a phone and correct the one that is wrong.',
+      'You can keep selling, but sales may be recorded with the wrong time. Check both clocks against a phone and correct the one that is wrong.',
   },
 
   alerts: {

@@ -104,7 +104,7 @@ export function eventsAhead(state: ReplicaState, nowMs: number): ReadinessResult
   return { is: names.length > 0 ? 'not-ready' : 'ready', figure, names }
 }
 
-/** Checks that this till can take cash, and that no tray from an earlier day is waiting to be counted. */
+/** Checks that this till can take cash, and that no tray from another day is waiting to be counted. */
 export const shiftChecks = (
   drawers: () => Pick<DrawersState, 'drawers' | 'here' | 'today' | 'rules' | 'asksPaperOf'>,
 ): Pick<ReadinessChecks, 'shift' | 'unclosed'> => ({
@@ -113,7 +113,7 @@ export const shiftChecks = (
     if (asksPaperOf) return { is: 'not-ready', state: 'numbers' }
     const shift = all.find(({ number }) => number === here)?.shift
     if (!shift) return { is: rules.isRequired ? 'not-ready' : 'ready', state: 'none' }
-    return { is: shift.day < today ? 'not-ready' : 'ready', figure: shift.drawer }
+    return { is: shift.day === today ? 'ready' : 'not-ready', figure: shift.drawer }
   },
   unclosed() {
     const { drawers: all, today } = drawers()

@@ -27,7 +27,7 @@ export class DoorList {
   entries = new Map<string, ListedEntry>()
   /** The performances whose orders are fully loaded, and when that was last confirmed. */
   whole: { eventIds: string[]; atMs: number } | undefined
-  /** How far the venue's clock was ahead of this computer's. */
+  /** The venue clock's last offset. It is saved with the list, because a door may restart without the cluster. */
   aheadMs = 0
   /** Whether the list has changed since it was saved to disk. */
   isChanged = false

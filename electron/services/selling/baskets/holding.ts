@@ -9,7 +9,6 @@ import { ClusterFailure } from '../../../cluster/etcd/model'
 import { claimKey, type StoredBasket } from '../../../data/keyspace'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
-import { venueClockMs } from '../../../terminal/venue-clock'
 import { createSpread } from '../places/best'
 import { holdOneOf } from '../places/best-transaction'
 import { readBack, takenPlaces } from '../places/conflicts'
@@ -80,7 +79,7 @@ export function createHolding(options: HoldingOptions): Holding {
     if (instead.some(line => line.season)) throw new Refusal('SEASON_REFUSED', { reason: 'whole' })
     const already = before.filter(line => !instead.includes(line))
     const choice = chooseAfterWaiting(options, wanted, {
-      nowMs: venueClockMs(replica.state.presences, clock.now()),
+      nowMs: clock.now(),
       taken: [...already, ...avoid],
       own: instead,
       already,

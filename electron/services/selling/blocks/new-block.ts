@@ -4,7 +4,6 @@ import { type BlockTerms, whyOf } from '#shared/selling/block'
 import { holdRulesOf } from '../../../data/replica'
 import type { Actor } from '../../../terminal/audit-log'
 import type { Uses } from '../../../terminal/uses'
-import { venueClockMs } from '../../../terminal/venue-clock'
 import { holderSpelled } from './agency-name'
 import type { BlockClaim } from './block-transactions'
 
@@ -27,7 +26,7 @@ export function newBlock(
     terms,
     state.inventories.get(eventId)?.event?.value.start ?? '',
   )
-  const stays = terms.stays || (!terms.releaseAt && atMs <= venueClockMs(state.presences, clock.now()))
+  const stays = terms.stays || (!terms.releaseAt && atMs <= clock.now())
   return {
     state: 'block',
     ...whyOf({ ...terms, stays, holder: holderSpelled(state, terms) }),

@@ -13,7 +13,6 @@ import type { StoredBasket } from '../../../data/keyspace'
 import { holdRulesOf, rivalsOf, typesSelling } from '../../../data/replica'
 import { isUnanswered } from '../../../terminal/refusing'
 import type { Uses } from '../../../terminal/uses'
-import { venueClockMs } from '../../../terminal/venue-clock'
 import { emptyBaskets } from '../baskets/empty-basket'
 import type { HoldLeases } from '../baskets/hold-lease'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
@@ -102,7 +101,7 @@ async function tryOnce(
   const { lines, ticketTypes, currency } = choose(
     replica.state,
     wanted.map(want => ({ pick: 'slot', ...want })),
-    { nowMs: venueClockMs(replica.state.presences, clock.now()), taken: [], own: wanted, already, random },
+    { nowMs: clock.now(), taken: [], own: wanted, already, random },
   )
   if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
   await putBackLent(options)

@@ -17,7 +17,7 @@ import type { Approved } from '../seller'
 import { catchUpForWaiting, chooseAfterWaiting } from '../waiting/guard'
 import type { OrderMaker } from './make-order'
 import { type Making, sellAtOnceTxn } from './order-transactions'
-import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
+import { priced, type SalesOptions, saleOf, spend } from './sale'
 
 /** Maximum attempts at a sale while the event appears to be sold out. */
 const soldOutTries = 8
@@ -37,7 +37,7 @@ export function createSellAtOnce(options: SalesOptions, orders: OrderMaker) {
       let others: Other[] | undefined
       return orders.make(orderId, () => {
         const choice = chooseAfterWaiting(options, wanted, {
-          nowMs: venueTimeNow(options),
+          nowMs: options.clock.now(),
           taken: avoid,
           already: [],
           random,

@@ -19,7 +19,7 @@ import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { type ManualTicketSale, sellManualTicket } from './manual-ticket'
 import { actionOf, commitTxn, type Making, type SaleDetails } from './order-transactions'
-import { priced, type SalesOptions, saleOf, spend, venueTimeNow } from './sale'
+import { priced, type SalesOptions, saleOf, spend } from './sale'
 import { splitReservation } from './split-reservation'
 
 /**
@@ -68,7 +68,7 @@ export function createSales(options: SalesOptions): SalesService {
     }: Pick<Input<'selling', 'commit'>, 'orderId' | 'vouchers' | 'goods'>,
     { lines, currency, making }: Pick<SaleDetails, 'lines' | 'currency' | 'making'>,
   ) => {
-    const { discounts, others } = await discounted(connection, vouchers, lines, venueTimeNow(options))
+    const { discounts, others } = await discounted(connection, vouchers, lines, options.clock.now())
     const { goods, others: gifts = [] } = wanted
       ? await goodsOf(options, wanted, { orderId, currency, isPaid: making.status === 'sold' })
       : {}
@@ -155,7 +155,7 @@ export function createSales(options: SalesOptions): SalesService {
     quote: ({ basketId, vouchers }) =>
       baskets.withBasket(basketId, async ({ stored: { lines, currency } }) => {
         for (const code of vouchers) requireUnlocked(options.replica.state, 'voucher', code)
-        const { discounts } = await discounted(connection, vouchers, lines, venueTimeNow(options))
+        const { discounts } = await discounted(connection, vouchers, lines, options.clock.now())
         const { fees, taxes, totalMinor } = priced(options, { currency, lines, discounts })
         return { discounts, fees, taxes, totalMinor }
       }),
@@ -169,13 +169,13 @@ export function createSales(options: SalesOptions): SalesService {
       }),
     beginPayment: (seller, input) => makeOrderOf(seller, input, paying(input.payments)),
     async reserve(seller, input) {
-      requireAhead(input.until, venueTimeNow(options))
+      requireAhead(input.until, options.clock.now())
       const { until, customerName, customerPhone } = input
       return makeOrderOf(seller, input, { status: 'reserved', until, customerName, customerPhone })
     },
     async invoice(seller, input) {
       const { to, dueAt } = input
-      requireAhead(dueAt, venueTimeNow(options))
+      requireAhead(dueAt, options.clock.now())
       return makeOrderOf(seller, input, { status: 'reserved', invoice: { dueAt, buyer: to } })
     },
 

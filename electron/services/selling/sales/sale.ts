@@ -7,7 +7,6 @@ import { venueCharges } from '../../../data/replica'
 import { instantOf } from '../../../platform/clock'
 import { reaches } from '../../../terminal/format-version'
 import type { TerminalParts } from '../../../terminal/uses'
-import { venueClockMs } from '../../../terminal/venue-clock'
 import type { OpenBaskets } from '../baskets/open-basket'
 import { giftsSpent } from '../changes/gifts'
 import type { Journal } from '../journal'
@@ -59,10 +58,6 @@ export function saleOf(
       what.lines.length === 0 && what.buyer !== undefined && reaches(replica.state, formatVersions.changes),
   }
 }
-
-/** The venue's time, so that a till with a wrong clock sells during the same period as the others. */
-export const venueTimeNow = ({ replica, clock }: SalesOptions) =>
-  venueClockMs(replica.state.presences, clock.now())
 
 /** What these tickets and goods cost with the venue's current fee and tax. */
 export const priced = (

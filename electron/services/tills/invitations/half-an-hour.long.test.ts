@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { InvitationsState } from '#shared/tills/invitations-contract'
 import { keptIn } from '../../../cluster/data-folder'
 import type { InvitedRecord } from '../../../cluster/etcd/gateway/invited-record'
+import { createVenueClock } from '../../../terminal/venue-clock'
 import { quietLog as log } from '../../../tools/testing/log'
 import { venueForEachTest } from '../../../tools/testing/venue-for-each-test'
 import { acceptInvitation } from '../access/accept-invitation'
@@ -56,7 +57,7 @@ beforeEach(async () => {
     connection,
     replica,
     auditLog,
-    clock,
+    clock: createVenueClock(clock),
     log,
   })
   await invitations.invite({ username: 'ines' }, { address: address })

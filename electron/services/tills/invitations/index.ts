@@ -14,6 +14,7 @@ import type { Home } from '../../../terminal/home'
 import type { PersistedValue } from '../../../terminal/kept'
 import type { RecordsLater } from '../../../terminal/record-later'
 import type { Uses } from '../../../terminal/uses'
+import type { VenueClock } from '../../../terminal/venue-clock'
 import { anotherTill } from './another-till'
 import { answerTills } from './answer-tills'
 import { keepInvited } from './invited'
@@ -43,10 +44,11 @@ interface InvitationRequest {
 const farewellMs = 2_000
 
 interface InvitationsOptions
-  extends Uses<'connection' | 'terminalId' | 'replica' | 'auditLog' | 'clock' | 'log'>,
+  extends Uses<'connection' | 'terminalId' | 'replica' | 'auditLog' | 'log'>,
     RecordsLater,
     Pick<Computer, 'share' | 'stepDown'> {
   home: Omit<Home, 'nodes'> & { readonly nodes?: { endpoints: readonly string[] } | undefined }
+  clock: VenueClock
   /** This terminal's data folder. */
   dataDir: string
   store: PersistedValue<InvitedRecord>
@@ -80,6 +82,13 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
   })
   let closed = false
 
+  /** The node agent times an invitation by the computer's own clock. */
+  const inVenueTime = ({ invitation, ...rest }: ReturnType<typeof inviting.state>) => {
+    if (!invitation) return rest
+    const until = new Date(Date.parse(invitation.until) + clock.offsetMs()).toISOString()
+    return { ...rest, invitation: { ...invitation, until } }
+  }
+
   const look = (): InvitationsState => ({
     tills: sellingTills(replica.state, {
       invited: invited.record()?.tills ?? [],
@@ -94,7 +103,7 @@ export function createInvitations(options: InvitationsOptions): InvitationServic
     },
     ...(canInvite() && { addresses: ownAddresses() }),
     ...(home.nodes && { anotherTill: anotherTill(dataDir, { endpoints: nodes(), namespace }) }),
-    ...(home.nodeAgent?.state().inviting ?? inviting.state()),
+    ...(home.nodeAgent ? inVenueTime(home.nodeAgent.state().inviting) : inviting.state()),
   })
   const { set, ...told } = toldState(look())
   const tell = () => {

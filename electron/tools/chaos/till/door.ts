@@ -11,7 +11,7 @@ export type ChaosDoor = Awaited<ReturnType<typeof openChaosDoor>>
  * door list themselves.
  */
 export async function openChaosDoor(terminal: TestTerminal) {
-  const door = await openDoor(terminal)
+  const door = await openDoor({ ...terminal, clock: terminal.clock.computer })
   const link = createLink(terminal, door)
   followCluster({ ...terminal, door })
   door.connect(link)

@@ -74,6 +74,7 @@ async function startUntilReady(input: ChaosStartInput, random: Random): Promise<
         folder: dataDir,
         lastLife: keptIn(dataDir).lastLife,
         clock,
+        offsetMs: () => terminal?.clock.offsetMs() ?? 0,
         log: quietLog,
         onBeat: () => {},
       })
@@ -139,7 +140,7 @@ const tasks = {
     work = Array.from({ length: windows }, (_, n) => {
       const random = seededRandom(seed, id, life, n)
       const own = { random, held: [], unsettled: [], sold: [] }
-      const window = { terminal: started, door, clock: clockOf(input), recorder, ...own }
+      const window = { terminal: started, door, clock: started.clock, recorder, ...own }
       return runWindow(window, known, thinkMs, () => working)
     })
   },

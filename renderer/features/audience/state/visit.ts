@@ -4,6 +4,7 @@ import { knownLanguage, type Language } from '#shared/base/language'
 import { languageFor } from '#shared/base/venue-languages'
 import type { TerminalClient } from '#shared/contract/index'
 import { isCallFailure, terminal } from '../../../transport'
+import { setClockOffset } from '../../../ui/dates'
 import { computerLanguage } from '../../../ui/text/language'
 import { setOwnNames } from '../../../ui/text/own-names'
 import { type Filter, noFilter } from '../programme/listing'
@@ -90,6 +91,7 @@ export async function showIn(language: Language, welcome = useWindow.getState().
 export function takeWelcome(welcome: KioskWelcome): Promise<void> {
   // The till has been updated.
   if (welcome.version !== (useWindow.getState().welcome ?? welcome).version) location.reload()
+  setClockOffset(welcome.clockOffsetMs)
   const usual =
     welcome.at === 'foyer'
       ? languageFor('tickets', welcome.languages)

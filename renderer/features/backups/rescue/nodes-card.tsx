@@ -2,7 +2,7 @@ import { useState } from 'react'
 import type { NodeCopy } from '#shared/backups/rescue-contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { rescueText } from '../../../ui/text/later'
 
 const text = rescueText.nodes
@@ -10,7 +10,7 @@ const text = rescueText.nodes
 /** The data on each node's disk, so that the user can see what each recovery option would lose. */
 export function NodesCard({ nodes }: { nodes: readonly NodeCopy[] }) {
   const timeZone = useTimeZone()
-  const [opened] = useState(Date.now)
+  const [opened] = useState(venueNow)
   return (
     <Card title={text.title}>
       <table className="w-full">

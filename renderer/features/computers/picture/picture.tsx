@@ -3,7 +3,7 @@ import type { Topology, VenueComputer } from '#shared/computers/topology'
 import { useTimeZone } from '../../../stores/terminal'
 import type { Tone } from '../../../ui/chip'
 import { classes } from '../../../ui/classes'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { computersText } from '../../../ui/text/later'
 import { namesOf, votersOf } from '../way'
 import { archesOver, areLinked, holdsData, type TopologyLink, wiresBetween } from './links'
@@ -116,7 +116,7 @@ function iconOf(computer: VenueComputer) {
 
 function notesOn(topology: Topology, computer: VenueComputer, timeZone: string): string[] {
   const { isOn, heardAt, node, behind } = computer
-  if (!isOn) return heardAt ? [text.heard(dayAndTime(heardAt, Date.now(), timeZone))] : []
+  if (!isOn) return heardAt ? [text.heard(dayAndTime(heardAt, venueNow(), timeZone))] : []
   if (!holdsData(computer)) return []
   const cut = topology.computers.filter(
     other => other !== computer && other.isOn && holdsData(other) && !areLinked(computer, other),

@@ -8,7 +8,7 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
-import { clockTime, dayAndTime } from '../../../ui/dates'
+import { clockTime, dayAndTime, venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { JoinForm } from '../../../ui/join-form'
@@ -150,7 +150,7 @@ function Decision({ topology, onGo }: { topology: Topology; onGo(): void }) {
         </Callout>
       )}
       <p>
-        {text.takeOver.has(until && dayAndTime(until, Date.now(), timeZone, clockTime))}{' '}
+        {text.takeOver.has(until && dayAndTime(until, venueNow(), timeZone, clockTime))}{' '}
         {isAnySilent && text.takeOver.missing(silent)}
       </p>
       <Button kind="danger" size="touch" onClick={onGo}>

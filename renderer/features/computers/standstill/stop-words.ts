@@ -1,5 +1,5 @@
 import type { Stop } from '#shared/computers/topology'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { standstillText } from '../../../ui/text/later'
 import { withLocalNetwork } from '../../../ui/text/till-system'
 import type { StandstillState } from './use-standstill'
@@ -24,7 +24,7 @@ export function stopWords(
     }
     case 'asking':
       return {
-        says: text.asking(stop.names, stop.since && dayAndTime(stop.since, Date.now(), timeZone)),
+        says: text.asking(stop.names, stop.since && dayAndTime(stop.since, venueNow(), timeZone)),
         more: text.askingWhy,
         link: text.broken(stop.names),
       }

@@ -9,7 +9,7 @@ export type DrawerStatus = Shift['state'] | 'over' | 'provisional' | 'closed'
 export function statusOf({ number, shift }: Drawer, { today, provisional }: DrawerContext): DrawerStatus {
   if (!shift) return 'closed'
   if (provisional.some(count => count.shift.number === shift.number)) return 'provisional'
-  return number !== safe && shift.state !== 'counting' && shift.day < today ? 'over' : shift.state
+  return number !== safe && shift.state !== 'counting' && shift.day !== today ? 'over' : shift.state
 }
 
 /** A drawer that was never used is empty. */

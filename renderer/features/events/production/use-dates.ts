@@ -4,7 +4,7 @@ import type { Scheduled } from '#shared/events/make-events'
 import { overlapsOf } from '#shared/events/schedule'
 import { isSameName } from '#shared/events/venue-lists'
 import { useTimeZone } from '../../../stores/terminal'
-import { longDay } from '../../../ui/dates'
+import { longDay, venueNow } from '../../../ui/dates'
 import { productionText } from '../../../ui/text/later'
 import type { EventDraft } from '../draft'
 import { withTimesPlaced } from '../loose-times'
@@ -28,7 +28,7 @@ interface DatesOptions {
 /** The drafts that the new event form will create: one for each selected date that the production does not already have. */
 export function useDates({ typed, series, schedule, original, hasSent }: DatesOptions) {
   const timeZone = useTimeZone()
-  const made = useMemo(() => series && datesIn(series, Date.now(), timeZone), [series, timeZone])
+  const made = useMemo(() => series && datesIn(series, venueNow(), timeZone), [series, timeZone])
   const namesake = kinOf(typed, schedule, original)
   const kin = series?.isApart ? kinWith(undefined, schedule) : namesake
   const isProduction =

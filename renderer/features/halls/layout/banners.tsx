@@ -4,7 +4,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { failureSentence } from '../../../ui/text/failures'
 import { hallsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
@@ -39,7 +39,7 @@ interface OtherEditorProps {
 
 /** Shows who is editing the hall, and offers to take over. */
 export function OtherEditor({ hallId, editorId, other }: OtherEditorProps) {
-  const since = dayAndTime(other.since, Date.now(), useTimeZone())
+  const since = dayAndTime(other.since, venueNow(), useTimeZone())
   const { state, busy, run } = useAction(async () => {
     await terminal.halls.open({ hallId, editorId, takeOver: true })
   })

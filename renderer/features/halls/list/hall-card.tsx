@@ -3,7 +3,7 @@ import type { HallRow } from '#shared/halls/contract'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { hallsText as text } from '../../../ui/text/later'
 import { ActionPanel, ActionsMenu, Question } from './actions-menu'
 import { HallForm } from './hall-form'
@@ -32,7 +32,7 @@ export function HallCard({ hall, others }: { hall: HallRow; others: readonly Hal
     >
       {editor && (
         <p role="status" className="border-warn-line border-b bg-warn-soft px-4 py-1.5 text-meta text-warn">
-          {text.editedBy(editor.name, editor.terminalId, dayAndTime(editor.since, Date.now(), timeZone))}
+          {text.editedBy(editor.name, editor.terminalId, dayAndTime(editor.since, venueNow(), timeZone))}
         </p>
       )}
       {action && (

@@ -12,7 +12,7 @@ import { useSupervisor } from '../../../stores/approvals'
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { KeysWait } from '../../../ui/next-screen'
@@ -257,7 +257,7 @@ export function PartForm({ view, chosen, busy, onLeave }: ActFormProps) {
 export function ExtendForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, reservedUntil, lines } = order
   const timeZone = useTimeZone()
-  const [openedAt] = useState(() => Date.now())
+  const [openedAt] = useState(venueNow)
   const endMs = Math.max(Date.parse(reservedUntil ?? ''), openedAt)
   const startMs = Math.min(...lines.map(({ eventStart }) => Date.parse(eventStart)))
   const ends = laterEnds(endMs, startMs)

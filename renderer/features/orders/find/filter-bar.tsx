@@ -3,7 +3,7 @@ import { filterMethod, filterStatus, isFiltering, type OrderFilter } from '#shar
 import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
-import { dayKey, performanceName } from '../../../ui/dates'
+import { dayKey, performanceName, venueNow } from '../../../ui/dates'
 import { isDay, PastDayField } from '../../../ui/past-day-field'
 import { Select } from '../../../ui/select'
 import { ordersText } from '../../../ui/text/later'
@@ -16,7 +16,7 @@ const text = ordersText.filter
 export function FilterBar() {
   const filter = useFinding(state => state.filter)
   const timeZone = useTimeZone()
-  const today = dayKey(Date.now(), timeZone)
+  const today = dayKey(venueNow(), timeZone)
   const { answer } = useRead(() => terminal.orders.performances())
   const performances = (answer?.performances ?? []).map(({ eventId, name, start }) => ({
     value: eventId,

@@ -4,7 +4,7 @@ import { isFiltering } from '#shared/orders/order-filter'
 import { useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
 import { Chip } from '../../../ui/chip'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { Spinner } from '../../../ui/spinner'
 import { named } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -99,7 +99,7 @@ function NotSold() {
       {notSold.map(({ eventId, eventName, eventStart, placeLabel, state, agency }) => (
         <li key={`${eventId} ${placeLabel}`}>
           <span className="font-[550]">{named(eventName)}</span>
-          {`, ${dayAndTime(eventStart, Date.now(), timeZone)}: `}
+          {`, ${dayAndTime(eventStart, venueNow(), timeZone)}: `}
           {agency
             ? ordersText.notSold.inQuota(named(placeLabel), agency)
             : ordersText.notSold[state](named(placeLabel))}

@@ -1,6 +1,6 @@
 import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { foundOrderPath, orderPath } from '../../../ui/paths'
 import { isCancelledByFile, refundedOf, statusWords } from '../../../ui/status-tag'
@@ -39,7 +39,7 @@ const orders =
         id: orderId,
         title: name ?? number,
         detail: [
-          event && dayAndTime(event.eventStart, Date.now(), timeZoneNow()),
+          event && dayAndTime(event.eventStart, venueNow(), timeZoneNow()),
           event?.eventName,
           name && number,
         ]

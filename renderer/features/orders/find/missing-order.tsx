@@ -2,7 +2,7 @@ import type { Order } from '#shared/orders/order'
 import { useMissing } from '../../../stores/missing'
 import { timeZoneNow, useTimeZone } from '../../../stores/terminal'
 import { Callout } from '../../../ui/banner'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { formatMoney } from '../../../ui/text'
 import { givenUpWords } from '../../../ui/text/given-up'
 import { leftOpenText, ordersText, missingText as text } from '../../../ui/text/later'
@@ -58,7 +58,7 @@ export function MissingSteps({ orderId }: { orderId: string }) {
           {[
             ordersText.what[action] ?? ordersText.otherStep,
             totalMinor > 0 && formatMoney(totalMinor, currency),
-            dayAndTime(at, Date.now(), timeZone),
+            dayAndTime(at, venueNow(), timeZone),
             terminalId,
           ]
             .filter(Boolean)

@@ -4,6 +4,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Card } from '../../../ui/card'
 import { Tag } from '../../../ui/chip'
+import { venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Money } from '../../../ui/money'
 import { Page } from '../../../ui/page'
@@ -25,7 +26,7 @@ const counted = (title: string, of: (event: OwnEvent) => number): DataTableColum
 
 /** Today's and upcoming events, soonest first, followed by past events, latest first. */
 function comingFirst(events: readonly OwnEvent[]): OwnEvent[] {
-  const isOver = ({ start }: OwnEvent) => Date.parse(start) < Date.now() - dayMs
+  const isOver = ({ start }: OwnEvent) => Date.parse(start) < venueNow() - dayMs
   return [...events.filter(event => !isOver(event)), ...events.filter(isOver).reverse()]
 }
 

@@ -2,7 +2,7 @@ import { currencyDigits } from '#shared/base/currencies'
 import type { ReportColumnKind } from '#shared/reports/column'
 import { valueInWords } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
-import { shortDay, timeOfDay } from '../../../ui/dates'
+import { shortDay, timeOfDay, venueNow } from '../../../ui/dates'
 import { count, format, formatMoney, named } from '../../../ui/text'
 import { booksText } from '../../../ui/text/later'
 import type { BusinessDaySettings, Days } from './days'
@@ -59,7 +59,7 @@ export function shareText(share: number): string {
 
 /** A day at least this far from now is shown with its year. */
 const halfYearMs = 182 * 86_400_000
-export const isFar = (day: string) => Math.abs(Date.parse(day) - Date.now()) >= halfYearMs
+export const isFar = (day: string) => Math.abs(Date.parse(day) - venueNow()) >= halfYearMs
 
 /** `Fri 20 Nov`, or `Fri 20 Nov 2025` if the date is at least six months away. */
 export function dayText(day: string, timeZone = 'UTC', withYear = isFar(day)): string {

@@ -12,7 +12,7 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { ConfirmPrompt, confirmIfNeeded } from '../../../ui/confirm-prompt'
 import { DateTimeField } from '../../../ui/date-time-field'
-import { fullMoment } from '../../../ui/dates'
+import { fullMoment, venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { orderPath } from '../../../ui/paths'
 import { named } from '../../../ui/text'
@@ -48,7 +48,7 @@ export function RenewalCard({
   const isTooLate = firstMs < toldMs
   const foreseen = useRead(() => terminal.seasons.foresee({ packageId: pack.packageId }), useSalesMark(pack))
   function problemOfDeadline() {
-    if (untilMs <= Date.now()) return text.noDeadline
+    if (untilMs <= venueNow()) return text.noDeadline
     if (untilMs > firstMs) return text.afterFirst(fullMoment(firstMs, timeZone))
     return untilMs < toldMs && !isTooLate ? text.beforeTold : undefined
   }

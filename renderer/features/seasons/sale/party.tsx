@@ -12,7 +12,7 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button, IconButton } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
-import { shortDay } from '../../../ui/dates'
+import { shortDay, venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Kbd } from '../../../ui/kbd'
 import { counterTaskPath } from '../../../ui/paths'
@@ -208,7 +208,7 @@ function Person(props: {
       </IconButton>
       {person?.oddNights.map(odd => (
         <span key={odd.eventId} className="col-span-3 font-semibold text-meta text-warn">
-          {text.oddNight(shortDay(byId.get(odd.eventId)?.start ?? Date.now(), timeZone), seatText(odd))}
+          {text.oddNight(shortDay(byId.get(odd.eventId)?.start ?? venueNow(), timeZone), seatText(odd))}
         </span>
       ))}
     </li>

@@ -5,7 +5,7 @@ import { canBeUndone, type LastSale } from '../../../sale/payment/sale'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { dayAndTime, shortDay, timeOfDay } from '../../../ui/dates'
+import { dayAndTime, shortDay, timeOfDay, venueNow } from '../../../ui/dates'
 import { Kbd } from '../../../ui/kbd'
 import { originOfLent } from '../../../ui/order-origin'
 import { orderPath } from '../../../ui/paths'
@@ -133,7 +133,7 @@ function titleOf(
   if (hasChange && (as === 'reserved' || as === 'invoice')) return tenderText.depositChange
   // A reservation with a deposit does not expire.
   if (as === 'reserved' && depositMinor) return stateWords.reserved
-  if (as === 'reserved' && until) return tenderText.lastReserved(dayAndTime(until, Date.now(), timeZone))
+  if (as === 'reserved' && until) return tenderText.lastReserved(dayAndTime(until, venueNow(), timeZone))
   if (as === 'invoice' && until) return tenderText.lastInvoiced(invoice, shortDay(until, timeZone))
   if (checked && !hasChange) return as === 'paid' ? counterText.foundPaid : counterText.foundSoldExact
   if (checked) return counterText.foundSold

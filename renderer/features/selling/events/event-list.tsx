@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useTimeZone } from '../../../stores/terminal'
 import { classes } from '../../../ui/classes'
-import { dayKey, dayName, shortDay } from '../../../ui/dates'
+import { dayKey, dayName, shortDay, venueNow } from '../../../ui/dates'
 import { counterText } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
@@ -100,7 +100,7 @@ function keyOf(row: ListRow | undefined): string {
 function DayHeading({ start, isToday }: { start: string; isToday: boolean }) {
   const timeZone = useTimeZone()
   const day = shortDay(start, timeZone)
-  const name = dayName(start, Date.now(), timeZone)
+  const name = dayName(start, venueNow(), timeZone)
   return (
     <div
       role="presentation"

@@ -2,7 +2,7 @@ import { statusAt } from '#shared/events/event'
 import { useEvents } from '../../../stores/events'
 import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { askedOnce, type Finder, mostOfAKind } from '../../../ui/finder'
 import { counterPath } from '../../../ui/paths'
 import { laterText } from '../../../ui/text/later'
@@ -19,13 +19,13 @@ const events =
     const listed = eventIds
       .filter(eventId => (why[eventId] === undefined) === isNamed)
       .flatMap(eventId => byId.get(eventId) ?? [])
-      .map(event => ({ ...event, status: statusAt(event, Date.now()) }))
+      .map(event => ({ ...event, status: statusAt(event, venueNow()) }))
       .sort((one, other) => Number(one.status === 'cancelled') - Number(other.status === 'cancelled'))
     const more = listed.length - mostOfAKind
     return listed.slice(0, mostOfAKind).map(({ eventId, name, start, ...places }, n) => ({
       id: eventId,
       title: name,
-      detail: [why[eventId], dayAndTime(start, Date.now(), timeZoneNow()), leftText(places)]
+      detail: [why[eventId], dayAndTime(start, venueNow(), timeZoneNow()), leftText(places)]
         .filter(Boolean)
         .join(' · '),
       ...(more > 0 && n === mostOfAKind - 1 && { aside: laterText.actionsText.moreDates(more) }),

@@ -8,6 +8,7 @@ import { useBaskets } from '../../../stores/baskets'
 import { useEvents } from '../../../stores/events'
 import { showInventory } from '../../../stores/inventory'
 import { useSession } from '../../../stores/session'
+import { venueNow } from '../../../ui/dates'
 import { counterPath, counterTaskPath } from '../../../ui/paths'
 import { exchangeNow } from '../exchange'
 import { enterEvent } from '../seating/seat-keys'
@@ -77,7 +78,7 @@ const ifKnown = (eventId: string | null | undefined) =>
 function usualEvent(): string | undefined {
   const { ids, byId } = useEvents.getState()
   const events = ids.flatMap(id => byId.get(id) ?? [])
-  return ifKnown(sessionStorage.getItem(chosenKey)) ?? eventInFront(events, Date.now())?.eventId
+  return ifKnown(sessionStorage.getItem(chosenKey)) ?? eventInFront(events, venueNow())?.eventId
 }
 
 /** True from a customer's first item until the till is free again. A hold that is refused does not count. */

@@ -8,7 +8,7 @@ import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { CheckBox } from '../../../ui/check-box'
 import { DateTimeField } from '../../../ui/date-time-field'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { momentProblem } from '../../../ui/moment-problem'
 import { laterText } from '../../../ui/text/later'
@@ -50,7 +50,7 @@ export function HoldForm({
   const at = instantAt(until, timeZone)
   const lateAfter = (moment: string) =>
     at !== undefined && at > Date.parse(moment)
-      ? text.afterStart(dayAndTime(start, Date.now(), timeZone))
+      ? text.afterStart(dayAndTime(start, venueNow(), timeZone))
       : undefined
   const wrongEnd =
     kind === 'group' && until === '' ? text.noDeadline : (momentProblem(until, timeZone) ?? lateAfter(end))

@@ -8,6 +8,7 @@ import { keysBeyond } from '../../../sale/rules/offers'
 import { useInventory } from '../../../stores/inventory'
 import { useSession } from '../../../stores/session'
 import { sellingNow } from '../../../stores/use-selling'
+import { venueNow } from '../../../ui/dates'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath, seasonTicketPath } from '../../../ui/paths'
 import { noteIgnoredKey } from '../../../ui/stray-enter'
@@ -156,7 +157,7 @@ export function situationNow(): KeyContext {
     lineIsChosen: useDesk.getState().line !== undefined,
     hasMorePrices: keysBeyond(currentChoice()?.keys ?? []).length > 0,
     offersLanguage: offersLanguage(),
-    hasNext: nextPerformance(Date.now()) !== undefined,
+    hasNext: nextPerformance(venueNow()) !== undefined,
     inventory:
       inventory.status !== 'shown' ? 'none' : inventory.inventory.plan.count > 0 ? 'seated' : 'standing',
   }
@@ -171,7 +172,7 @@ function correctLastSale(): void {
 
 /** Switches from an event that has begun to the next performance. */
 export function openNextPerformance(): void {
-  const next = nextPerformance(Date.now())
+  const next = nextPerformance(venueNow())
   if (next) navigate(counterPath(next.eventId), { replace: true })
 }
 

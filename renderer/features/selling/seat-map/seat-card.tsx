@@ -11,7 +11,7 @@ import { timeZoneNow } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
 import { Button, IconButton } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { floatingLook } from '../../../ui/floating-look'
 import { isModifier } from '../../../ui/heard-keys'
@@ -131,7 +131,7 @@ function OrderFacts({ order }: { order: SeatOrder }) {
   const terms = order.isInvoiced
     ? text.invoiced
     : expiresAt
-      ? ordersText.reservedUntil(dayAndTime(expiresAt, Date.now(), timeZoneNow()))
+      ? ordersText.reservedUntil(dayAndTime(expiresAt, venueNow(), timeZoneNow()))
       : ordersText.deposit.stays
   return (
     <>

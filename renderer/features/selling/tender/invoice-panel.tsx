@@ -5,7 +5,7 @@ import type { Bill } from '../../../sale/rules/bill'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { classes } from '../../../ui/classes'
-import { shortDay } from '../../../ui/dates'
+import { shortDay, venueNow } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { floatingLook } from '../../../ui/floating-look'
 import { useHelpTopic } from '../../../ui/help-topic'
@@ -41,7 +41,7 @@ export function InvoicePanel(props: { bill: Bill; currency: string; isShown: boo
   const [choices] = useState(() =>
     dueChoices(
       bill.groups.map(group => group.eventStart),
-      Date.now(),
+      venueNow(),
     ),
   )
   const [dueAt, setDueAt] = useState(choices[0]?.at ?? 0)

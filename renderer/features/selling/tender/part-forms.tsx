@@ -4,6 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import { useAbsentTills } from '../../../stores/use-absent-tills'
 import { terminal } from '../../../transport'
 import { Button } from '../../../ui/button'
+import { venueNow } from '../../../ui/dates'
 import { controlLook, TextField } from '../../../ui/field'
 import { counterText, refusalText, tenderText } from '../../../ui/text'
 import { failureSentence } from '../../../ui/text/failures'
@@ -29,7 +30,7 @@ export function GiftCode(props: {
     if (asked === '') return
     try {
       const gift = await terminal.codes.gift({ code: asked })
-      const reason = whyOver(gift, Date.now())
+      const reason = whyOver(gift, venueNow())
       if (reason) setProblem(refusalText.GIFT_TOO_LOW({ ...gift, reason }).what)
       else if (gift.currency === currency) onFound(gift)
       else setProblem(text.otherCurrency(gift.currency))

@@ -5,7 +5,7 @@ import type { Bill } from '../../../sale/rules/bill'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { DateTimeField } from '../../../ui/date-time-field'
-import { dayAndTime } from '../../../ui/dates'
+import { dayAndTime, venueNow } from '../../../ui/dates'
 import { TextField } from '../../../ui/field'
 import { useHelpTopic } from '../../../ui/help-topic'
 import { commonText, counterText, tenderText } from '../../../ui/text'
@@ -35,7 +35,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   const isOpen = useTill(state => state.sale.step === 'open')
   const buyer = useTill(state => state.buyer)
   // Freeze the choices while the form is open, so that no button moves under a finger.
-  const [openedAt] = useState(() => Date.now())
+  const [openedAt] = useState(venueNow)
   const starts = bill.groups.map(group => group.eventStart)
   const choices = untilChoices(starts, openedAt)
   const [until, setUntil] = useState(() => localAt(choices[0]?.at ?? openedAt + 3_600_000, timeZone))
@@ -46,7 +46,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
   useEffect(() => first.current?.focus(), [])
 
   const at = instantAt(until, timeZone)
-  const isPast = at === undefined || at <= Date.now()
+  const isPast = at === undefined || at <= venueNow()
   const isLate = at !== undefined && starts.some(start => Date.parse(start) < at)
   // Do not copy the buyer's name onto the order, because it would remain in the journal after their data was erased.
   const isNameMissing = name.trim() === '' && !buyer
@@ -119,7 +119,7 @@ export function ReservePanel({ bill, isShown }: { bill: Bill; isShown: boolean }
           disabled={isPast}
         >
           <span className="grow text-left">
-            {isPast ? text.doBare : text.do(dayAndTime(at, Date.now(), timeZone))}
+            {isPast ? text.doBare : text.do(dayAndTime(at, venueNow(), timeZone))}
           </span>
         </Button>
       </form>

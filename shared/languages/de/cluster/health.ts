@@ -149,11 +149,11 @@ export const healthText: Catalogue['healthText'] = {
     wrong: (terminalId, aheadMs) =>
       `Die Uhr von ${terminalId} geht ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'nach' : 'vor'}`,
     wrongNext:
-      'Die Verkäufe dort erhalten eine falsche Zeit. Schalten Sie an dem Computer die automatische Uhrzeit ein.',
+      'Die Protokolle dort zeigen eine falsche Zeit, bis Version 0.11.0 auch die Verkäufe. Schalten Sie an dem Computer die automatische Uhrzeit ein.',
     differ: (terminalId, aheadMs) =>
       `Die Uhren dieser Kasse und von ${terminalId} weichen um ${duration(Math.abs(aheadMs))} ab`,
     differNext:
-      'Vergleichen Sie beide mit einem Handy: Eine Kasse bucht mit falscher Zeit. Schalten Sie dort die automatische Uhrzeit ein.',
+      'Vergleichen Sie beide mit einem Handy: Verkäufe erhalten womöglich eine falsche Zeit. Schalten Sie bei der falschen Uhr die automatische Uhrzeit ein.',
   },
   date: {
     says: 'Das Datum ist zweifelhaft',

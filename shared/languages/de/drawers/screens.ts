@@ -49,6 +49,7 @@ export const drawerText: Catalogue['drawerText'] = {
     rest: 'Rest der letzten Schicht',
     safe: 'Aus dem Tresor kommen die Anfangsbestände, in ihn gehen Abschöpfungen und Einnahmen. Ihn führt die Leitung.',
     unclosed: days => `Diese Schicht ist seit ${counted(days, 'Tag', 'Tagen')} nicht abgeschlossen.`,
+    datedAhead: days => `Das Datum dieser Schicht liegt ${counted(days, 'Tag', 'Tage')} in der Zukunft.`,
     unclosedNext:
       'Sie verkauft nicht mehr. Zählen Sie sie, und schließen Sie ab: Die Verkäufe bleiben bei ihrem Tag.',
   },

@@ -7,7 +7,7 @@ export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
     says(
       why === 'none'
         ? 'In dieser Kasse ist keine Kassenlade.'
-        : 'Der Geschäftstag dieser Kassenlade ist vorbei.',
+        : 'Die Schicht dieser Kassenlade gehört zu einem anderen Tag.',
       'Öffnen Sie eine Schicht, um Bargeld anzunehmen oder auszuzahlen.',
     ),
   SHIFT_IS: ({ drawer, state, terminalId }) =>
@@ -18,7 +18,7 @@ export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
           paused: 'hat eine unterbrochene Schicht',
           counting: 'wird gerade gezählt',
           closed: 'wurde inzwischen abgeschlossen',
-          over: 'hat die Schicht eines früheren Tages',
+          over: 'hat die Schicht eines anderen Tages',
         }[state]
       }.`,
       'Sehen Sie unter Kassenlade nach.',

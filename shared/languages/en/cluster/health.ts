@@ -147,11 +147,11 @@ export const healthText = {
     wrong: (terminalId: string, aheadMs: number) =>
       `The clock on ${terminalId} is ${duration(Math.abs(aheadMs))} ${aheadMs < 0 ? 'slow' : 'fast'}`,
     wrongNext:
-      'Its sales are being recorded with the wrong time. Set that computer to update its clock automatically.',
+      'Its logs show the wrong time, and so do its sales if it runs version 0.11.0 or older. Set that computer to update its clock automatically.',
     differ: (terminalId: string, aheadMs: number) =>
       `The clocks on this till and ${terminalId} differ by ${duration(Math.abs(aheadMs))}`,
     differNext:
-      'One of them is recording sales with the wrong time. Check both against a phone, and set the incorrect clock to update automatically.',
+      'Sales may be recorded with the wrong time. Check both against a phone, and set the incorrect clock to update automatically.',
   },
   date: {
     says: 'The date is in doubt',

@@ -48,6 +48,7 @@ export const drawerText = {
     rest: 'Left from the last shift',
     safe: 'Floats are taken from the safe, and cash drops and takings go into it. Managers are responsible for the safe.',
     unclosed: (days: number) => `This shift has been left open for ${counted(days, 'day')}.`,
+    datedAhead: (days: number) => `This shift is dated ${counted(days, 'day')} in the future.`,
     unclosedNext:
       'It cannot take any more sales. Count and close it. Its sales will keep their original date.',
   },

@@ -3,7 +3,7 @@ import type { RefusalTexts } from '../../sentence'
 
 export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
   NO_SHIFT: ({ why }) => ({
-    what: why === 'none' ? 'There is no drawer in this till.' : 'The business day for this drawer has ended.',
+    what: why === 'none' ? 'There is no drawer in this till.' : 'This drawer’s shift belongs to another day.',
     next: 'Start a shift to take or pay out cash.',
   }),
   SHIFT_IS: ({ drawer, state, terminalId }) => ({
@@ -13,7 +13,7 @@ export const drawerSentences: RefusalTexts<typeof drawerRefusals> = {
         paused: 'has a paused shift',
         counting: 'is being counted',
         closed: 'has already been closed',
-        over: 'still has a shift from an earlier day',
+        over: 'still has a shift from another day',
       }[state]
     }.`,
     next: 'Check it on the Cash drawer screen.',

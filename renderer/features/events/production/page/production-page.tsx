@@ -5,7 +5,7 @@ import { useEvents } from '../../../../stores/events'
 import { useTimeZone } from '../../../../stores/terminal'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
-import { dayAndYear } from '../../../../ui/dates'
+import { dayAndYear, venueNow } from '../../../../ui/dates'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { Page } from '../../../../ui/page'
 import { decodedPart, productionReportPath } from '../../../../ui/paths'
@@ -31,7 +31,7 @@ const sum = (dates: readonly ProductionDate[], of: (date: ProductionDate) => num
 /** A run's sales totals. Cancelled dates add no capacity, and each currency is totalled separately. */
 function SalesTiles({ dates, takings }: { dates: readonly ProductionDate[]; takings: Takings }) {
   const played = dates.filter(({ status }) => status !== 'cancelled')
-  const coming = played.filter(({ start }) => Date.parse(start) > Date.now())
+  const coming = played.filter(({ start }) => Date.parse(start) > venueNow())
   const sold = sum(played, date => date.sold)
   const capacity = sum(played, date => date.capacity)
   const net = [...groupedBy(dates, date => date.currency)].map(([currency, own], _, all) => ({

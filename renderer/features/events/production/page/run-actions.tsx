@@ -4,6 +4,7 @@ import { isRefusal } from '#shared/contract/refusals'
 import type { ProductionDate } from '#shared/events/productions'
 import { terminal } from '../../../../transport'
 import { Button } from '../../../../ui/button'
+import { venueNow } from '../../../../ui/dates'
 import { FailureCallout } from '../../../../ui/failure-callout'
 import { productionText } from '../../../../ui/text/later'
 import { useAction } from '../../../../ui/use-action'
@@ -14,7 +15,7 @@ const text = productionText.card
 export function RunActions({ dates, onChanged }: { dates: readonly ProductionDate[]; onChanged(): unknown }) {
   const [, navigate] = useLocation()
   const [isAsking, setAsking] = useState(false)
-  const coming = dates.filter(({ start, isOpen }) => isOpen && Date.parse(start) > Date.now())
+  const coming = dates.filter(({ start, isOpen }) => isOpen && Date.parse(start) > venueNow())
   const drafts = coming.filter(({ status }) => status === 'draft')
   const open = useAction(async () => {
     for (const { eventId } of drafts) await terminal.events.setEventState({ eventId, state: 'on-sale' })

@@ -59,6 +59,11 @@ export const states: Record<string, GalleryState> = {
     keys: ['Alt+m'],
     shows: ({ drawerText }) => drawerText.facts.unclosed(7),
   },
+  'drawer/dated-ahead': {
+    path: '/drawer/2',
+    change: recording => Object.assign(inUse(recording)['drawers.state'], { today: '2026-03-11' }),
+    shows: ({ drawerText }) => drawerText.facts.datedAhead(1),
+  },
   'drawer/count': {
     path: '/drawer/count/:shift',
     change: inUse,

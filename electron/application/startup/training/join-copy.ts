@@ -11,7 +11,9 @@ export async function joinCopy(options: Omit<TerminalOptions, 'access'>, running
   await keptIn(dataDir).terminalId.write(trainingTill)
   await keptIn(dataDir).lastVersion.write(version)
   const access = running.add(openAccess(options, () => undefined))
-  const terminal = await joinCluster({ ...options, access }, running)
+  // A copy keeps the real venue's time, so its heartbeats must not take part in the vote.
+  const clock = { ...options.clock, follow: async () => {} }
+  const terminal = await joinCluster({ ...options, clock, access }, running)
   const { connection, replica, terminalId } = terminal
   const health = running.add(watchHealth({ connection, nameOf: cluster.nameOf }))
   status.attach({ health, replica, terminalId })

@@ -32,8 +32,7 @@ export async function startPractice(
   { dataDir, version, log: realLog }: AppOptions,
   signal: AbortSignal,
 ): Promise<OpenPractice | undefined> {
-  // The copy keeps the real venue's time, so its heartbeats must not take part in the vote.
-  const clock = { ...real.clock, follow: async () => {} }
+  const { clock } = real
   const performances = performancesToCopy(real.replica.state, clock.now())
   if (performances.length === 0) return undefined
   const entries = await copyOfVenue(real, performances)

@@ -22,6 +22,7 @@ import { detachFromVenue } from '../../../services/training/detach'
 import { Running } from '../../../terminal/running'
 import { startCapabilities } from '../../../terminal/start'
 import { createStatusBoard } from '../../../terminal/status'
+import { createVenueClock } from '../../../terminal/venue-clock'
 import { floors } from '../../capabilities'
 import type { TestOrigin } from '../../router'
 import type { AppOptions } from '../options'
@@ -45,7 +46,8 @@ export async function startTestCopy(
   options: AppOptions,
   signal: AbortSignal,
 ): Promise<TestCopy> {
-  const { dataDir, version, clock = systemClock } = options
+  const { dataDir, version } = options
+  const clock = real?.clock ?? createVenueClock(options.clock ?? systemClock)
   const { namespace = defaultNamespace, credentials } = real?.connection.access ?? options
   const log = options.log.child({ 'labels.training': true })
   const { takenAt } = await findBackup(chosen)

@@ -3,11 +3,12 @@ import type { Connection } from '../../cluster/etcd/model'
 import { put, remove, removePrefix } from '../../cluster/etcd/txn'
 import { keyspace, restoreEpochKey, type StoredTerminal } from '../../data/keyspace'
 
-const { presence, terminal } = keyspace
+const { config, presence, terminal } = keyspace
 
 /**
  * Turns a restored backup into a venue of its own, and adds `entries`. Without the restore epoch, the copy gets a new
- * `houseId` and starts no recovery. The backup's tills count as switched off, and are not awaited.
+ * `houseId` and starts no recovery. The backup's tills count as switched off, and are not awaited. Without the last
+ * trusted time, an old backup does not put the date in doubt.
  */
 export async function detachFromVenue(
   connection: Connection,
@@ -19,6 +20,6 @@ export async function detachFromVenue(
     .filter(till => till.comparedWith !== undefined)
     .map(till => put(terminal.key(till.terminalId), terminal.encode({ ...till, comparedWith: clusterId })))
   const added = entries.map(({ key, value }) => put(key, value))
-  for (const op of [remove(restoreEpochKey), removePrefix(presence.prefix()), ...compared, ...added])
-    await connection.txn({ compare: [], success: [op] })
+  const removed = [remove(restoreEpochKey), remove(config.date.key()), removePrefix(presence.prefix())]
+  for (const op of [...removed, ...compared, ...added]) await connection.txn({ compare: [], success: [op] })
 }

@@ -34,7 +34,7 @@ const noneUnder = (prefix: string) => noneIn(prefix, prefixEnd(prefix))
 /** The only setting that starting a terminal writes is the trusted date. */
 const noSettings = [
   noneIn('config:', config.date.key()),
-  noneIn(prefixEnd(config.date.key()), prefixEnd('config:')),
+  noneIn(`${config.date.key()}\0`, prefixEnd('config:')),
 ]
 
 /**

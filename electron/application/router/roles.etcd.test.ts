@@ -76,7 +76,7 @@ it('allows anonymous access only to the programme, till status, sign-in, the doo
     training: 'testBackup join leave',
     access: 'state test save join forget findInviter startAgain',
     rescue: 'nodes backups startAgain beginAnew rebuild decrypt preview restore progress',
-    standstill: 'topology sellHere lookAt unlock takeOver packs pack',
+    standstill: 'topology sellHere lookAt unlock takeOver chooseCluster packs pack',
   })
 })
 

@@ -106,7 +106,7 @@ test(
       for (const key of ['F1', 'F9']) await page.keyboard.press(key)
       const form = page.getByRole('form', { name: 'Last printed numbers' })
       await expect(form.getByLabel('Z report')).toBeFocused()
-      await expect(form).toContainText('Include any shifts started since')
+      await expect(form).toContainText('on the latest Z report')
       await expect(form).not.toContainText('which tills to start')
       await page.keyboard.press('Escape')
       await expect(form).toBeHidden()

@@ -6,6 +6,7 @@ import { typedPath } from '../base/paths'
 import { runBy } from '../cluster/run-by'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
+import { shiftMark } from '../drawers/shift-mark'
 import { instant } from '../events/event'
 import { backupFolder, backupProblem, restoredCluster, verifiedBackup } from './backups'
 import { review } from './lost-order'
@@ -118,6 +119,10 @@ export const backupsContract = {
   /** Marks an unrecoverable change as resolved, and lifts its locks. */
   settleConflict: writes('admin')
     .input(z.strictObject({ operationId: id, changeId: id }))
+    .output(z.looseObject({})),
+  /** Resolves all of a shift's conflicts, oldest first. Recovers those that can be recovered, and discards the rest. */
+  settleShift: writes('admin')
+    .input(z.strictObject({ operationId: id, shift: shiftMark }))
     .output(z.looseObject({})),
   /** Recovers everything that is missing from this record's order, including its numbers, places, gift cards and vouchers. */
   bringBack: writes('admin')

@@ -4,7 +4,7 @@ import { instant } from '../events/event'
 import { goodsLine } from '../orders/order'
 import { leftOver, lostSale } from './lost-sale'
 import { obstacle } from './obstacle'
-import { lock } from './recovery'
+import { conflictReason, lock } from './recovery'
 
 /** Everything that is missing from one order, compared with the cluster's current state. Never stored. */
 const lostOrder = lostSale
@@ -45,5 +45,9 @@ export const review = z.looseObject({
   orders: z.array(lostOrder),
   /** The names of the users mentioned in conflicts and decisions, by username. */
   names: z.record(z.string(), z.string()),
+  /** The tills' names, by terminal id. */
+  tills: z.record(z.string(), z.string()).optional(),
+  /** What currently prevents the recovery of each drawer step, by change id. */
+  reasons: z.record(z.string(), conflictReason).optional(),
 })
 export type Review = z.infer<typeof review>

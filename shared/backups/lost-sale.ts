@@ -64,7 +64,7 @@ export const lostSale = z.looseObject({
           z.looseObject({ terminalId: id, day: businessDay, at: instant, amountMinor: z.number().int() }),
         )
         .optional(),
-      /** Records that were given up together share the same value. Absent if no journal had the order. */
+      /** Set if the sale was given up or is unbooked. Records resolved together share it. Absent if no journal had the order. */
       left: leftOver.optional(),
     })
     .optional(),

@@ -3,6 +3,7 @@ import { id, nameId } from '../base/ids'
 import { currency } from '../base/money'
 import { lockedKind } from '../base/refusals'
 import { movementKind } from '../drawers/movement'
+import { shiftMark } from '../drawers/shift-mark'
 import { instant } from '../events/event'
 
 /** The subject of a change, in box office terms. */
@@ -24,6 +25,19 @@ const changeTopic = z.enum([
 ])
 export type ChangeTopic = z.infer<typeof changeTopic>
 
+/** Why a change cannot be recovered. `toDecideText.reasons` explains each case. */
+export const conflictReason = z.looseObject({
+  why: z.enum([
+    ...['changed', 'numbered', 'missing', 'earlier', 'places', 'damaged'],
+    ...['closed', 'continued', 'in-use', 'number', 'repeated', 'orders', 'figures', 'numbers-due'],
+  ] as const),
+  /** The till that made the contradicting change. */
+  terminalId: id.optional(),
+  /** The number of the shift, movement or Z report that is in the way. */
+  number: z.number().int().optional(),
+})
+export type ConflictReason = z.infer<typeof conflictReason>
+
 /**
  * A journalled change that could not be replayed after a restore, because its keys no longer had the expected values.
  * Contains no customer data. Sales and steps on orders are listed as lost sales instead.
@@ -39,13 +53,17 @@ export const conflict = z.looseObject({
   money: z.looseObject({ amountMinor: z.number().int(), currency }).optional(),
   /** For a cash movement: whether the cash went into or out of its drawer. */
   moved: z.looseObject({ kind: movementKind, way: z.enum(['in', 'out']) }).optional(),
+  /** Set for a drawer step. */
+  shift: shiftMark.optional(),
+  /** The reason when the change was listed. Earlier releases did not store it. */
+  reason: conflictReason.optional(),
   /** Taken from the change's audit record, if there was one. */
   terminalId: id.optional(),
   actor: z.string().optional(),
   action: z.string().optional(),
   /** These keys cannot be written until the conflict is resolved. An entry that ends in a colon locks all keys under it. */
   locks: z.array(z.string()),
-  settled: z.looseObject({ at: instant, by: nameId }).optional(),
+  settled: z.looseObject({ at: instant, by: nameId, broughtBack: z.boolean().optional() }).optional(),
 })
 export type Conflict = z.infer<typeof conflict>
 

@@ -22,6 +22,7 @@ export const clusterActions = {
   'stick-written': z.looseObject({ folder: text }),
   'backup-made': z.looseObject({ name: text, folder: text, bytes: number }),
   'conflict-settled': z.object({ topic: text }),
+  'lost-sale-booked': z.object({ number: text }),
   'lost-sale-settled': z.object({ number: text }),
   'numbers-skipped': z.object({ lastOrder: number, lastReceipt: number, lastInvoice: number }),
 }

@@ -37,6 +37,7 @@ export const drawerActions = {
   'card-day-closed': z.object(cardDay.omit({ terminalId: true, at: true, by: true }).shape),
   /** The cluster has lost the records with numbers above `from`, up to and including `to`. */
   'drawer-numbers-skipped': fromTo(lastNumbers),
+  'drawer-step-recovered': ofShift.extend({ step: text }),
   'paper-numbers-entered': z.object({ numbers: paperNumbers }),
   'drawer-rules-set': drawerRules,
 }

@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import type { LostSale } from '../backups/lost-sale'
 import { sum } from '../orders/worth'
 import { amountOf, turnoverMinor } from './figures'
 import { type LooseCash, looseCash } from './loose-cash'
@@ -13,6 +12,10 @@ const ofOrder = { orderId: z.string(), orderNumber: z.string() }
 export const cause = z.discriminatedUnion('is', [
   /** A sale or step that moved this cash during the shift was discarded after a restore, so the cash is missing from the books. */
   z.looseObject({ is: z.literal('given-up'), ...ofOrder, amountMinor: z.number() }),
+  /** Such a sale or step is still waiting to be recovered or discarded. */
+  z.looseObject({ is: z.literal('lost'), ...ofOrder, amountMinor: z.number() }),
+  /** It was recovered, but could not be posted to the shift. */
+  z.looseObject({ is: z.literal('unbooked'), ...ofOrder, amountMinor: z.number() }),
   /** The till took or paid out this much cash that day while it had no drawer. */
   looseCash.loose().extend({ is: z.literal('outside-shift') }),
   /** Cash is short: this cash sale may have been paid by card, or not at all. */
@@ -31,6 +34,7 @@ export const cause = z.discriminatedUnion('is', [
   z.looseObject({ is: z.literal('piece'), valueMinor: z.number() }),
 ])
 export type DiscrepancyCause = z.infer<typeof cause>
+export type RestoreCause = Extract<DiscrepancyCause, { is: 'given-up' | 'lost' | 'unbooked' }>
 
 /** Many sales have the same total, so listing more would not help. */
 const ordersAtMost = 3
@@ -38,22 +42,15 @@ const ordersAtMost = 3
 /**
  * The likely causes of a shift's cash difference. Orders are listed newest first.
  * @param loose the loose cash of the shift's tills on its business day
+ * @param unbooked the shift's cash that a restore has left out of its figures
  */
 export function causesOf(
   { differenceMinor, currency, shift }: { differenceMinor: number; currency: string; shift: number },
   { posted, movements }: ShiftRecords,
   loose: readonly LooseCash[],
-  givenUp: readonly LostSale[] = [],
+  unbooked: RestoreCause[] = [],
 ): DiscrepancyCause[] {
   if (differenceMinor === 0) return []
-  const unbooked = givenUp.flatMap(({ orderId, number: orderNumber, settled, ...sale }) => {
-    const amountMinor = amountOf(
-      settled?.left?.money.filter(payment => payment.method === 'cash' && payment.shift === shift) ?? [],
-    )
-    return sale.currency === currency && amountMinor !== 0
-      ? { is: 'given-up' as const, orderId, orderNumber, amountMinor }
-      : []
-  })
   if (amountOf(unbooked) === differenceMinor) return unbooked
   const valueMinor = Math.abs(differenceMinor)
   const orders = posted.toReversed().flatMap(({ posting, orderId, orderNumber }) =>

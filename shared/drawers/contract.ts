@@ -233,6 +233,8 @@ export const drawersContract = {
         /** The safe's Z reports created on these days, regardless of when their shifts began. */
         safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),
+        /** The shifts with money that was recovered after a restore, but could not be posted to them. */
+        recoveredShifts: z.array(z.number()).optional(),
         /** The first revision at which reports include all these movements. */
         movedAtRevision: z.number().optional(),
         cardDays: z.array(cardDay).optional(),

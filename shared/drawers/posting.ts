@@ -74,6 +74,8 @@ export const posting = figures.extend({
       action: z.string(),
       at: instant,
       receipts: z.array(z.looseObject({ terminalId: id, receipt: signed })),
+      /** The posting does not add to the recovering till's running total. Always set from format version 6. */
+      isOutsideTotal: z.boolean().optional(),
     })
     .optional(),
   /** The till's running turnover in this currency, from its first posting up to and including this one. */

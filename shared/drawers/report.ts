@@ -41,6 +41,8 @@ const tillPart = z.looseObject({
   running: z.record(currency, signed),
   /** The part of `running` that comes from cancelled performances, and is left out of the printed total. */
   cancelled: z.record(currency, signed).optional(),
+  /** The turnover of this till's sales that were recovered after a restore. It is in no till's running total. */
+  recovered: z.record(currency, signed).optional(),
   /**
    * The hash of the audit record for the till's last posting, which seals all earlier records. Empty if all the postings
    * were recovered by other tills.
@@ -75,6 +77,8 @@ export const closing = z.looseObject({
   cardDays: z.array(cardDay).optional(),
   /** The last numbers issued, including this report's. They may be needed after a restore. */
   lastNumbers: printedNumbers.optional(),
+  /** For a report that was rebuilt after a restore: the venue's last Z number at that time. */
+  rebuiltAfterZ: signed.optional(),
   version: z.string().optional(),
   previousHash: z.string(),
   /** Seals the fields above. */
@@ -172,12 +176,18 @@ function tillsOf(posted: readonly OrderPosting[]): ShiftReport['tills'] {
     return till
   }
   for (const { terminalId, posting, hash } of posted) {
-    const till = partOf(terminalId)
-    till.hash = hash
-    till.running[posting.currency] = posting.runningMinor
-    if (posting.cancelledMinor)
-      till.cancelled = { ...till.cancelled, [posting.currency]: posting.cancelledMinor }
-    for (const given of posting.origin?.receipts ?? [{ terminalId, receipt: posting.receipt }]) {
+    const { currency, origin, cancelledMinor } = posting
+    if (origin?.isOutsideTotal) {
+      const seller = partOf(origin.receipts[0]?.terminalId ?? terminalId)
+      const recoveredMinor = (seller.recovered?.[currency] ?? 0) + turnoverMinor(posting)
+      seller.recovered = { ...seller.recovered, [currency]: recoveredMinor }
+    } else {
+      const till = partOf(terminalId)
+      till.hash = hash
+      till.running[currency] = posting.runningMinor
+      if (cancelledMinor) till.cancelled = { ...till.cancelled, [currency]: cancelledMinor }
+    }
+    for (const given of origin?.receipts ?? [{ terminalId, receipt: posting.receipt }]) {
       if (given.receipt === undefined) continue
       const giver = partOf(given.terminalId)
       const numbers = [given.receipt, ...(giver.receipts ?? [])]

@@ -31,10 +31,14 @@ interface CashActivity {
   currency: string
   taken: readonly TillTakings[]
   movements: readonly Movement[]
+  recoveredShifts?: readonly number[] | undefined
 }
 
 /** Reports what has changed in a shift since its Z report was sealed, and how much of its difference remains. */
-export function sinceClosing(closing: Closing, { currency, taken, movements }: CashActivity) {
+export function sinceClosing(
+  closing: Closing,
+  { currency, taken, movements, recoveredShifts }: CashActivity,
+) {
   const { shift } = closing
   const section = sectionOf(closing, currency)
   const reported = (section?.money ?? []).map(entry => ({
@@ -46,8 +50,8 @@ export function sinceClosing(closing: Closing, { currency, taken, movements }: C
   /** The amount by which the orders exceed the report. Correcting a payment method leaves it at 0. */
   const moreMinor = amountOf(apart)
   const moreCashMinor = amountOf(apart.filter(({ method }) => method === 'cash'))
-  /** The amount recovered later from a till that was offline at closing. That cash was in the drawer and was counted. */
-  const recoveredMinor = shift.restoredWithout ? moreMinor : 0
+  /** The amount recovered from a till's journal after the closing. That cash was in the drawer and was counted. */
+  const recoveredMinor = shift.restoredWithout || recoveredShifts?.includes(shift.number) ? moreMinor : 0
   const disagreesMinor = moreMinor - recoveredMinor
   /** Cash payments later corrected to card; negative for the reverse. */
   const rebookedMinor = moreMinor === 0 ? 0 - moreCashMinor : 0

@@ -94,7 +94,11 @@ function addFloats({ movements, closings, drawers }: Cash, add: AddCashFigure): 
       add(side, { report: 'drawer', currency, row: `${drawer} on ${day}`, column }, minor)
   }
   const rests = new Map<number, Closing['rest']>()
-  const shifts = [...closings.toSorted((a, b) => a.z - b.z), ...drawers]
+  const position = ({ z, rebuiltAfterZ = z }: Closing) => rebuiltAfterZ
+  const shifts = [
+    ...closings.toSorted((a, b) => position(a) - position(b) || a.revision - b.revision),
+    ...drawers,
+  ]
   for (const { shift, rest } of shifts) {
     if (!shift) continue
     book('says', shift, 'float', shift.float)

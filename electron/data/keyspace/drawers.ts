@@ -6,8 +6,9 @@ import * as movements from '#shared/drawers/movement'
 import * as reports from '#shared/drawers/report'
 import * as settlements from '#shared/drawers/settlement'
 import * as shifts from '#shared/drawers/shift'
-import type { ShiftMark } from '#shared/drawers/shift-mark'
+import { type ShiftMark, shiftMark } from '#shared/drawers/shift-mark'
 import { isPlainShare } from '#shared/drawers/terms'
+import { instant } from '#shared/events/event'
 import { aggregate } from './aggregate'
 import { auditPart, chainHash } from './audit-chain'
 import { formatVersions } from './format-versions'
@@ -102,6 +103,7 @@ export const series = aggregate(
   z.looseObject({
     ...lastNumbers.shape,
     zHash: z.string(),
+    skippedShifts: z.array(skippedNumbers).optional(),
     skippedZ: z.array(skippedNumbers).optional(),
     skippedMovements: z.array(skippedNumbers).optional(),
   }),
@@ -118,6 +120,17 @@ export const series = aggregate(
 export type DrawerNumberSeries = ReturnType<typeof series.read>
 export const seriesKey = series.key('drawers')
 export const noSeries: DrawerNumberSeries = { ...noNumbers, zHash: '' }
+
+/** What a journalled drawer step did to the shift `mark`. `shift` is its state afterwards, if the step changed it. */
+export const lateStep = z.looseObject({
+  action: z.string(),
+  at: instant,
+  mark: shiftMark,
+  shift: shifts.shift.optional(),
+  closing: reports.closing.optional(),
+  movements: z.array(movements.movement),
+})
+export type LateStep = z.infer<typeof lateStep>
 
 /** The hash of a Z report, excluding free text and the approval. */
 export function closingHash(of: Omit<reports.Closing, 'hash'>): string {

@@ -10,6 +10,7 @@ export {
   closingKey,
   type DrawerNumberSeries,
   drawerKey,
+  type LateStep,
   movementKey,
   noSeries,
   seriesKey,

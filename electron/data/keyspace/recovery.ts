@@ -2,6 +2,7 @@ import { z } from 'zod'
 import * as recovery from '#shared/backups/recovery'
 import { id } from '#shared/base/ids'
 import { aggregate } from './aggregate'
+import { lateStep } from './drawers'
 import { deed } from './terminals'
 
 const common = { secrets: [], repeats: [], training: 'none', since: '0.11.0' } as const
@@ -61,7 +62,10 @@ export const recovered = aggregate(
   { ...common, kept: false, person: 'nobody', comesBack: 'alone' },
 )
 
-export const conflict = aggregate('conflict', ['changeId'], recovery.conflict, {
+/** A drawer step keeps its `step` until it is resolved, so that it can be carried out again. */
+const storedConflict = recovery.conflict.extend({ step: lateStep.optional() })
+
+export const conflict = aggregate('conflict', ['changeId'], storedConflict, {
   ...common,
   kept: true,
   person: 'nobody',

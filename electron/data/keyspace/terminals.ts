@@ -206,6 +206,8 @@ export const lost = aggregate(
     order: storedOrder.optional(),
     /** The sale's places are blocked. Their claims refer to this record, and every write to a claim also writes the record. */
     keepsPlaces: z.boolean().optional(),
+    /** The posting of a recovered sale whose shift was not open. It is booked if the shift is recovered too. */
+    unposted: z.looseObject({ operationId: id, posting }).optional(),
   }),
   {
     kept: true,

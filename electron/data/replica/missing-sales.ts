@@ -13,13 +13,15 @@ export const restoreEpochIn = (state: ReplicaState): RestoreEpoch | undefined =>
 
 /** The changes that could not be recovered after a restore, settled or not, newest first. */
 export const conflictsIn = (state: ReplicaState): Conflict[] =>
-  [...keptOf(state, keyspace.conflict).values()].sort((a, b) => (a.at < b.at ? 1 : -1))
+  [...keptOf(state, keyspace.conflict).values()]
+    .map(({ step: _step, ...conflict }) => conflict)
+    .sort((a, b) => (a.at < b.at ? 1 : -1))
 
 /** The lost sales that a customer may ask about, settled or not, newest first. */
 export function lostSalesIn({ lostSales }: Pick<ReplicaState, 'lostSales'>): LostSale[] {
   return [...lostSales.values()]
     .filter(isShown)
-    .map(({ order: _order, keepsPlaces: _kept, ...lost }) => lost)
+    .map(({ order: _order, keepsPlaces: _kept, unposted: _unposted, ...lost }) => lost)
     .sort((a, b) => (a.at < b.at ? 1 : -1))
 }
 

@@ -7,6 +7,7 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Routes } from '../../terminal/routes'
 import { statesOf } from '../../terminal/states'
+import type { Drawers } from '../drawers'
 import type { SettingsService } from '../settings'
 import type { Recovery } from './recovery'
 import { createBackups } from './service'
@@ -22,6 +23,7 @@ export const backupsCapability = capability({
     terminal: Terminal & {
       computer: Computer
       settings: SettingsService
+      drawers: Drawers
       recovery: Recovery
       welcome(): Welcome
     },
@@ -29,6 +31,7 @@ export const backupsCapability = capability({
     const { dataDir, home, isInFoyer, health, startAgain } = terminal.computer
     const backups = createBackups({
       ...terminal,
+      given: terminal.drawers.forSteps.given,
       waitingRecords: keptIn(terminal.ownDir).waitingRecords,
       backupDrive: keptIn(terminal.ownDir).backupDrive,
       dataDir,

@@ -80,7 +80,8 @@ it.each([true, false])(
     const journalPath = join(till.dataDir, journalName)
     const seen = keptInMemory<string>()
     const { bringBack } = createLostSales({ ...till, terminalId: till.id, clock })
-    const recovering = begun(recoverLost({ ...till, terminalId: till.id, clock, bringBack, log }))
+    const { given } = till.drawers.forSteps
+    const recovering = begun(recoverLost({ ...till, terminalId: till.id, clock, given, bringBack, log }))
     const keeping = begun(keepLostSales({ ...till, terminalId: till.id, clock, journalPath, seen, log }))
     const counts = () => till.replica.state.inventories.get(eventId)?.areas.get('floor')?.claims.counts
     await expect.poll(counts).toMatchObject(recovers ? { blocked: 0, sold: 1 } : { blocked: 1, sold: 0 })

@@ -1,3 +1,4 @@
+import { lostMoney } from '#shared/backups/lost-money'
 import type { LostSale } from '#shared/backups/lost-sale'
 import { isAction } from '#shared/contract/actions'
 import { Refusal } from '#shared/contract/refusals'
@@ -10,15 +11,15 @@ import { reaches } from '../../terminal/format-version'
 import { raiseFor } from '../../terminal/raise-format-version'
 import type { Uses } from '../../terminal/uses'
 import { orderKey, requireEditable, writeOrder } from '../orders'
-import { bookedAgain } from './lost/booked-again'
+import { bookedAgain, lostPosting } from './lost/booked-again'
 import { leftBy } from './lost/described'
 import { skipNumbers } from './lost/numbers'
-import { lostCards, originOf } from './lost/origin'
+import { lostCards } from './lost/origin'
 import { keptForAll, type LostSalePlan, planned } from './lost/plan'
-import { type LostOrderChanges, type LostRecord, lostMoney, lostSteps, readLoss } from './lost/records'
+import { type LostOrderChanges, type LostRecord, lostSteps, readLoss } from './lost/records'
 
 /** Manual decisions about sales that the cluster has lost. */
-export type LostSales = Service<'backups', 'settleLost' | 'settleConflict' | 'bringBack'>
+export type LostSales = Service<'backups', 'settleLost' | 'bringBack'>
 
 /** How many times a recovery is replanned after a concurrent change to one of its keys. */
 const planTries = 4
@@ -44,20 +45,6 @@ export function createLostSales(options: LostSalesOptions): LostSales {
         entry: { actor: by, action: 'lost-sale-settled', subject: last.kv.key, detail: { number } },
       })
       if (!succeeded) throw new Refusal('EDITED_MEANWHILE', { what: number })
-    },
-
-    async settleConflict({ username: by }, { operationId, changeId }) {
-      const { conflict } = keyspace
-      const kv = await connection.get(conflict.key(changeId))
-      // The change may just have been recovered from another till's journal.
-      if (!kv || conflict.read(kv).settled) return
-      const listed = conflict.edit(kv)
-      await auditLog.administer({
-        operationId,
-        compare: [unchanged(kv.key, kv.modRevision)],
-        success: [put(kv.key, conflict.encode({ ...listed, settled: { at: instantOf(clock), by } }))],
-        entry: { actor: by, action: 'conflict-settled', subject: kv.key, detail: { topic: listed.topic } },
-      })
     },
 
     /** Restores the order as recorded in the journals, with the same numbers, so that its tickets stay valid. */
@@ -88,17 +75,27 @@ async function carryOut(
   const { before, after } = plan
   const at = instantOf(clock)
   const action = 'brought-back'
-  const booked = await bookedAgain(options, plan)
+  const original = lostPosting(options, plan)
+  const booked = await bookedAgain(options, original)
   const { payments, refunds } = lostMoney(plan)
   const unbooked = booked
     ? []
     : [...payments, ...refunds].flatMap(({ shift, receipt }) => (shift && receipt) ?? [])
-  const settled = { at, by, broughtBack: true, ...(unbooked.length > 0 && { isUnbooked: true }) }
-  // An older till's audit would expect records for the lost steps, and would report a different seller.
+  const settled = { at, by, broughtBack: true }
+  const { posting } = original
+  const unposted = !booked && posting?.origin?.isOutsideTotal ? { operationId, posting } : undefined
+  // An older till's audit would expect records for the lost steps.
   const isRaised = reaches(replica.state, formatVersions.changes)
   const cards = isRaised ? lostCards(replica.state, plan) : []
+  const money = {
+    ...(cards.length > 0 && { cards }),
+    ...(unbooked.length > 0 && { isUnbooked: true, left: leftBy(loss) }),
+  }
+  // The first record holds the money of the whole recovery.
   const decisions = plan.records.map((record, n) =>
-    decided(record, { ...settled, ...(n === 0 && cards.length > 0 && { cards }) }),
+    n === 0
+      ? decided({ ...record, lost: { ...record.lost, unposted } }, { ...settled, ...money })
+      : decided(record, settled),
   )
   const lost = (isRaised ? lostSteps(plan) : []).map(step => ({
     ...step,
@@ -122,7 +119,7 @@ async function carryOut(
       action,
       subject: orderKey(after.orderId),
       detail: { number: after.number, operationId, ...(before && { steps: lost.length }) },
-      posting: booked?.posting && { ...booked.posting, ...(isRaised && { origin: originOf(plan) }) },
+      posting: booked?.posting,
     },
   })
   return succeeded

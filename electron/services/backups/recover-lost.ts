@@ -9,13 +9,14 @@ import { keyspace } from '../../data/keyspace'
 import { conflictsIn, lostSalesIn, restoreEpochIn, settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
+import { type ConflictOptions, recoverDrawerSteps } from './conflicts'
 import { described } from './lost/described'
 import { hasRoomFor, keepFreedPlaces } from './lost/freed-places'
 import { planned } from './lost/plan'
 import { readLoss } from './lost/records'
 import type { LostSales } from './lost-sales'
 
-interface RecoverOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
+interface RecoverOptions extends ConflictOptions, Uses<'log'> {
   bringBack: LostSales['bringBack']
   onReview?(review: Review): void
 }
@@ -24,7 +25,7 @@ interface RecoverOptions extends Uses<'connection' | 'replica' | 'terminalId' | 
 const pauseForEachMs = 200
 
 /**
- * Determines what blocks the recovery of each lost sale and step, and checks again whenever that might have changed.
+ * Determines what blocks the recovery of each lost sale, order step and drawer step, and checks again whenever that might have changed.
  * After a rescue or a journal replay, recovers those that are not blocked. Every till does this for the sales of all
  * tills, and the first to succeed wins.
  */
@@ -93,7 +94,7 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
         .filter(({ settled }) => !settled)
         .sort((a, b) => a.at.localeCompare(b.at))
       const shown = new Set(lostSalesIn(replica.state).map(({ orderId }) => orderId))
-      left = open.length
+      left = open.length + conflictsIn(replica.state).filter(({ shift, settled }) => shift && !settled).length
       const orderIds = new Set(open.map(lost => lost.orderId))
       // Block first, because other tills can sell an available place while the recoveries are being planned.
       const lacking: TicketLine[] = []
@@ -108,7 +109,8 @@ export function recoverLost(options: RecoverOptions): BackgroundJob {
         const order = await lookAt(orderId)
         if (order && shown.has(orderId)) orders.push(order)
       }
-      const review = { orders, names: await names() }
+      const tills = Object.fromEntries([...replica.state.terminals].map(([id, { name }]) => [id, name || id]))
+      const review = { orders, reasons: await recoverDrawerSteps(options), names: await names(), tills }
       if (!isDeepStrictEqual(review, last)) onReview?.(review)
       last = review
     },

@@ -62,6 +62,7 @@ async function start(
   backups = createBackups({
     ...till,
     terminalId: till.id,
+    given: till.drawers.forSteps.given,
     log,
     dataDir: home,
     waitingRecords: keptIn(home).waitingRecords,

@@ -27,6 +27,7 @@ import { takeTurn } from '../../terminal/cluster-turn'
 import type { PersistedValue } from '../../terminal/kept'
 import { type ActsOptions, type BackupRunOptions, createActs, type ToRestore } from './acts'
 import { restoreCommands } from './commands'
+import { type ConflictDecisions, type ConflictOptions, createConflictDecisions } from './conflicts'
 import { listBackups } from './folder'
 import { requireAnswer } from './folder-answers'
 import { lastVerifiedIn, tellLastVerified } from './last-verified'
@@ -48,6 +49,7 @@ import { writeToStick } from './stick/write'
 export interface Backups
   extends ObservableState<BackupsState>,
     LostSales,
+    ConflictDecisions,
     Service<'backups', 'commands' | 'toStick'> {
   /** The lost sales, shown to every cashier. */
   readonly missing: ObservableState<MissingSales>
@@ -72,17 +74,18 @@ const listEveryMs = 60_000
 const againMs = 10 * 60_000
 
 export function createBackups(
-  options: ActsOptions & {
-    /** The backup folder, unless an admin chooses another. */
-    defaultFolder: string
-    backupDrive: PersistedValue<{ folder: string; mountPoint: string } | undefined>
-    /** A computer in a public area could be stolen, so it keeps no backups by default. */
-    isInFoyer: boolean
-    /** Restarts this terminal and its nodes. */
-    startAgain(): void
-    health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
-    venue(): { timeZone: string; businessDayStartsAt?: string | undefined }
-  },
+  options: ActsOptions &
+    ConflictOptions & {
+      /** The backup folder, unless an admin chooses another. */
+      defaultFolder: string
+      backupDrive: PersistedValue<{ folder: string; mountPoint: string } | undefined>
+      /** A computer in a public area could be stolen, so it keeps no backups by default. */
+      isInFoyer: boolean
+      /** Restarts this terminal and its nodes. */
+      startAgain(): void
+      health: Pick<HealthWatch, 'mayMaintain' | 'onChange'>
+      venue(): { timeZone: string; businessDayStartsAt?: string | undefined }
+    },
 ): Backups {
   const { connection, replica, terminalId, clock, log, defaultFolder, home, health, venue } = options
   const acts = createActs(options)
@@ -322,6 +325,7 @@ export function createBackups(
 
   return {
     ...told,
+    ...createConflictDecisions(options),
     ...lostSales,
     missing,
     schedule,

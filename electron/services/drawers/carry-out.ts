@@ -23,7 +23,7 @@ import { venueToday } from '../../terminal/venue-day'
 import { CashBook } from './cash-book'
 import type { GivenNumbers } from './given-numbers'
 
-type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'> & {
+export type StepOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'> & {
   given: GivenNumbers
 }
 
@@ -32,6 +32,7 @@ export type PlannedDrawerStep<Result> = AuditAction & {
   drawer: number
   subject?: string
   also?: Op[]
+  onlyIf?: Compare[]
   result: Result
 }
 
@@ -60,13 +61,13 @@ export async function carryOut<Result>(
       continue
     }
     const numbers = { ...read.cash.series }
-    const { drawer, also = [], result, ...action } = await plan(read.cash, read.revision)
+    const { drawer, also = [], onlyIf = [], result, ...action } = await plan(read.cash, read.revision)
     if (!isDeepStrictEqual(numbers, read.cash.series) && (await papersDue(options)).length > 0)
       throw new Refusal('PAPER_NUMBERS_NEEDED', {})
     const { compare, success, sequences } = read.changes()
     const { succeeded, repeated } = await auditLog.administer({
       operationId,
-      compare,
+      compare: [...compare, ...onlyIf],
       success: [...success, ...also],
       sequences,
       entry: { actor: by.username, subject: drawerKey(drawer), ...action },

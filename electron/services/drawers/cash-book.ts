@@ -3,6 +3,7 @@ import type { Movement } from '#shared/drawers/movement'
 import { type Drawer, markOf, type Shift, safe, tillOf } from '#shared/drawers/shift'
 import type { ShiftMark } from '#shared/drawers/shift-mark'
 import type { DrawerNumberSeries, Sequences } from '../../data/keyspace'
+import { type DrawerSeriesName, takeNumber } from './skipping'
 
 /** Who performs a step, where and when. */
 export interface CashBookContext {
@@ -22,6 +23,8 @@ type MovementDetails = Pick<
 /** The venue's drawers and sequences as read by one step. The step modifies this copy, and `carryOut` writes the changes. */
 export class CashBook {
   readonly movements: Movement[] = []
+  /** The numbers that a recovered step originally had. They are issued first, if they are still unused. */
+  printed: Partial<Record<DrawerSeriesName, number[]>> = {}
 
   constructor(
     readonly now: CashBookContext,
@@ -29,6 +32,11 @@ export class CashBook {
     readonly allSequences: Map<string, Sequences>,
     readonly series: DrawerNumberSeries,
   ) {}
+
+  nextNumber(name: DrawerSeriesName): number {
+    const printed = this.printed[name]?.shift()
+    return printed && takeNumber(this.series, name, printed) ? printed : ++this.series[name]
+  }
 
   drawer(number: number): Drawer {
     const drawer = this.drawers.get(number) ?? { number, rest: {} }
@@ -44,11 +52,24 @@ export class CashBook {
   }
 
   /** Opens a shift whose tray is not yet in a till. */
-  open(drawer: Drawer, float: Shift['float']): Shift {
-    const { by: cashier, at: openedAt, today: day, currency } = this.now
-    const mark = { number: ++this.series.lastShift, drawer: drawer.number, day }
+  open(drawer: Drawer, float: Shift['float'], day = this.now.today): Shift {
+    const { by: cashier, at: openedAt, currency } = this.now
+    const mark = { number: this.nextNumber('lastShift'), drawer: drawer.number, day }
     drawer.shift = { ...mark, state: 'open', cashier, openedAt, currency, float, stints: [], counts: [] }
     return drawer.shift
+  }
+
+  /** Opens a tray's shift. The safe makes up any difference between the float and the cash left in the tray. */
+  openTray(drawer: Drawer, floatMinor: number, day = this.now.today): Shift {
+    const { currency } = this.now
+    const shift = this.open(drawer, { ...drawer.rest, [currency]: floatMinor }, day)
+    const moreMinor = floatMinor - (drawer.rest[currency] ?? 0)
+    if (moreMinor !== 0)
+      this.move(
+        { kind: 'float', drawer: drawer.number, currency, amountMinor: Math.abs(moreMinor), reason: '' },
+        { [moreMinor > 0 ? 'from' : 'to']: this.safeShift(), day },
+      )
+    return shift
   }
 
   /** The safe's shift, which opens with its first movement. A movement ends any count of the safe in progress. */
@@ -91,7 +112,7 @@ export class CashBook {
     for (const shift of [from, to]) if (shift) shift.movedOn = widened(shift.movedOn, day)
     const ends = { ...(from && { from: markOf(from) }), ...(to && { to: markOf(to) }) }
     const movement = {
-      number: ++this.series.lastMovement,
+      number: this.nextNumber('lastMovement'),
       day,
       ...moved,
       ...ends,
@@ -111,7 +132,7 @@ export class CashBook {
   }
 }
 
-const widened = (days: Shift['movedOn'], day: string): Shift['movedOn'] => {
+export const widened = (days: Shift['movedOn'], day: string): Shift['movedOn'] => {
   const [first = day, last = day] = days ?? []
   return [first < day ? first : day, last > day ? last : day]
 }

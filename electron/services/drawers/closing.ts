@@ -9,11 +9,13 @@ import { aloneKey, closingHash, closingKey, keyspace } from '../../data/keyspace
 import { instantOf } from '../../platform/clock'
 import { absentTills } from '../../terminal/absent-tills'
 import { editRecord, found } from '../../terminal/edit-record'
+import type { Uses } from '../../terminal/uses'
 import { withCardsExpected } from './card-totals'
-import { carryOut } from './carry-out'
+import { carryOut, type PlannedDrawerStep } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
+import { shiftsWithUnbookedMoney } from './lost-money'
 import type { DrawerOperator, DrawerOptions } from './options'
 import { readDays, readRecords } from './records'
 import { safeCountsOf } from './safe-counts'
@@ -27,7 +29,7 @@ export type Closings = Service<
 
 /** Closes shifts, and reads the closed ones. */
 export function createClosings(options: DrawerOptions): Closings {
-  const { connection, replica, terminalId, clock, tell } = options
+  const { connection, terminalId, clock, tell } = options
 
   const read = async (shift: ShiftMark) =>
     keyspace.closing.read(found(await connection.get(closingKey(shift)), 'shift', String(shift.number)))
@@ -39,36 +41,11 @@ export function createClosings(options: DrawerOptions): Closings {
       const made = await carryOut(options, by, operationId, async (cash, revision) => {
         const shift = await withCardsExpected(options, markedIfRestored(options, cash.shift(mark)))
         requireReach(by, shift, terminalId)
-        const count = shift.counts.at(-1)
-        if (!count || shift.state !== 'counting') throw shiftIs(shift)
+        if (shift.counts.length === 0 || shift.state !== 'counting') throw shiftIs(shift)
         const report = reportOf(shift, await readRecords(connection, shift, revision))
         const cardDays = cardDaysOf(shift, await readCardDays([shift.day, shift.day], revision))
-        const rest = handOver(cash, shift, count.cash, restMinor)
-        const { at, version } = cash.now
-        const z = ++cash.series.lastZ
-        const closed = { z, shift, report, revision, at, by: by.username, terminalId, rest, version }
-        const unsealed = {
-          ...closed,
-          ...(cardDays.length > 0 && { cardDays }),
-          lastNumbers: lastNumbersOf(cash, shift, absentTills(options)),
-          previousHash: cash.series.zHash,
-          labels: labelsOf(replica.state, report),
-        }
-        const closing: Closing = { ...unsealed, hash: closingHash(unsealed), ...(note && { note }) }
-        cash.series.zHash = closing.hash
-        cash.drawers.set(shift.drawer, {
-          ...cash.drawer(shift.drawer),
-          rest,
-          lastTill: lastStint(shift)?.terminalId,
-          shift: undefined,
-        })
-        return {
-          action: 'shift-closed',
-          drawer: shift.drawer,
-          detail: { ...markOf(shift), z, hash: closing.hash },
-          also: [put(closingKey(shift), keyspace.closing.encode(closing))],
-          result: closing,
-        }
+        const extras = { ...(cardDays.length > 0 && { cardDays }), ...(note && { note }) }
+        return closeShift(options, cash, { shift, report, revision, ...extras }, restMinor)
       }).catch((error: unknown) => {
         // Another till closed the shift first, and its Z report is the only one.
         if (isRefusal(error, 'SHIFT_IS') && error.data.state === 'closed') return undefined
@@ -115,6 +92,7 @@ export function createClosings(options: DrawerOptions): Closings {
       ])
       const closed = closings.map(closing.read)
       const safeCounts = await safeCountsOf(options, { from, until }, closed)
+      const recoveredShifts = shiftsWithUnbookedMoney(options.replica.state)
       return {
         closings: closed,
         tillNames: Object.fromEntries(
@@ -122,11 +100,48 @@ export function createClosings(options: DrawerOptions): Closings {
         ),
         ...(safeCounts.length > 0 && { safeCounts }),
         movements: movements.map(movement.read),
+        ...(recoveredShifts.length > 0 && { recoveredShifts }),
         movedAtRevision: movements.reduce((last, kv) => Math.max(last, kv.modRevision), 0),
         ...(cardDays.length > 0 && { cardDays }),
         ...(alone.length > 0 && { alone: alone.map(keyspace.alone.read) }),
       }
     },
+  }
+}
+
+/** Hands over a counted shift's takings, seals its Z report and releases its drawer. */
+export function closeShift(
+  options: Uses<'replica' | 'terminalId'>,
+  cash: CashBook,
+  contents: Pick<Closing, 'shift' | 'report' | 'revision'> & Partial<Closing>,
+  restMinor: number | undefined,
+): PlannedDrawerStep<Closing> {
+  const { shift, report } = contents
+  const rest = handOver(cash, shift, shift.counts.at(-1)?.cash ?? {}, restMinor)
+  const { at, by, terminalId, version } = cash.now
+  const z = cash.nextNumber('lastZ')
+  const unsealed = {
+    z,
+    at,
+    by,
+    terminalId,
+    rest,
+    version,
+    lastNumbers: lastNumbersOf(cash, shift, absentTills(options)),
+    previousHash: cash.series.zHash,
+    labels: labelsOf(options.replica.state, report),
+    ...contents,
+  }
+  const closing: Closing = { ...unsealed, hash: closingHash(unsealed) }
+  if (z === cash.series.lastZ) cash.series.zHash = closing.hash
+  const lastTill = lastStint(shift)?.terminalId
+  cash.drawers.set(shift.drawer, { ...cash.drawer(shift.drawer), rest, lastTill, shift: undefined })
+  return {
+    action: 'shift-closed',
+    drawer: shift.drawer,
+    detail: { ...markOf(shift), z, hash: closing.hash },
+    also: [put(closingKey(shift), keyspace.closing.encode(closing))],
+    result: closing,
   }
 }
 

@@ -1,4 +1,3 @@
-import { givenUpAmong } from '#shared/backups/given-up'
 import { type CancellationLoss, lossesAt } from '#shared/cancelling/called-off'
 import { cardDeviceOf } from '#shared/cards/card-device'
 import { refundByHandOf } from '#shared/cards/refund-by-hand'
@@ -14,7 +13,6 @@ import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, nameOn, openCard } from '#shared/orders/order-rules'
 import { mayCall } from '#shared/users/roles'
 import { drawerKey, keyspace } from '../../data/keyspace'
-import { lostSalesIn } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { found } from '../../terminal/edit-record'
 import { dayAt } from '../../terminal/venue-day'
@@ -25,6 +23,7 @@ import { carryOut } from './carry-out'
 import { markedIfRestored } from './from-backup'
 import { labelsOf } from './labels'
 import { readLooseCash, readPostedOutside } from './loose-cash'
+import { cashCauses, missingFrom } from './lost-money'
 import type { DrawerOperator, DrawerOptions } from './options'
 import { mayOweMoney, readRecords } from './records'
 import { requireReach } from './shifts'
@@ -196,6 +195,7 @@ export function createCounting(options: DrawerOptions & { orders: Orders }): Cou
       const { records, interim } = await added(mark)
       const shift = await withCardsExpected(options, interim.shift)
       const loose = await readLooseCash(connection, shift)
+      const missing = await missingFrom(options, mark.number)
       const causes = interim.report.sections.map(section => {
         const { currency } = section
         const difference = {
@@ -203,14 +203,9 @@ export function createCounting(options: DrawerOptions & { orders: Orders }): Cou
           currency,
           shift: mark.number,
         }
-        const likely = causesOf(difference, records, loose, givenUpAmong(lostSalesIn(replica.state)))
+        const likely = causesOf(difference, records, loose, cashCauses(missing, currency))
         // If records are missing after a restore, a sale or banknote of the same amount is just a coincidence.
-        return [
-          currency,
-          shift.restoredWithout
-            ? likely.filter(({ is }) => is === 'given-up' || is === 'outside-shift')
-            : likely,
-        ]
+        return [currency, shift.restoredWithout ? likely.filter(cause => 'amountMinor' in cause) : likely]
       })
       return { ...interim, shift, is: 'counted', causes: Object.fromEntries(causes) }
     },

@@ -69,7 +69,7 @@ it('reuses no number on a new computer that has a dead till’s id, and lists wh
   const answer = { ...step(), numbers }
   await page.drawers.goOnAfter(answer)
   await page.drawers.goOnAfter(answer)
-  await expect(page.drawers.goOnAfter({ ...step(), numbers: { lastShift: 9 } })).rejects.toMatchObject({
+  await expect(page.drawers.goOnAfter({ ...step(), numbers: { lastShift: 19 } })).rejects.toMatchObject({
     code: 'EDITED_MEANWHILE',
   })
 
@@ -77,7 +77,7 @@ it('reuses no number on a new computer that has a dead till’s id, and lists wh
     number: 'T12-000002',
     payments: [{ receipt: 'T12-R000002' }],
   })
-  expect(await oneShift(page, 1)).toMatchObject({ z: 2, shift: { number: 3 } })
+  expect(await oneShift(page, 1)).toMatchObject({ z: 2, shift: { number: 13 } })
   await settle(page, 2)
   expect(await page.drawers.lastNumbers({})).toMatchObject({
     lastMovement: 2,

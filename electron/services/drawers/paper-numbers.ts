@@ -18,6 +18,9 @@ import type { Uses } from '../../terminal/uses'
 import type { DrawerOperator, DrawerOptions } from './options'
 import { daysInDoubt, skipping } from './skipping'
 
+/** Opening a shift prints nothing, so an absent till may have used shift numbers that nobody knows about. */
+const spareShiftNumbers = 10
+
 /** The names of the tills whose last numbers must be entered from printed documents. */
 export function asksPaperOf(options: Uses<'replica' | 'terminalId'>) {
   const tills = absentTills(options).filter(({ isDue }) => isDue)
@@ -67,7 +70,8 @@ export function createPaperNumbers(
             .filter(isHigher)
             .map(name => printedNumber(options.terminalId, name, paper[name]))
           const onPaper = upTo.length > 0 ? { upTo, days: gap.days } : undefined
-          const due = [...(await papersDue(options, gap)), ...(await ownPaperDue(options, onPaper))]
+          const absent = await papersDue(options, gap)
+          const due = [...absent, ...(await ownPaperDue(options, onPaper))]
           if (await auditLog.wasAdministered(operationId)) return
           const [skipsOwn, skipsVenue] = [tillSeries.some(isHigher), venueSeries.some(isHigher)]
           // Someone else has already entered the numbers. Refuse only if this request's numbers are higher.
@@ -78,7 +82,9 @@ export function createPaperNumbers(
 
           const { lastOrder, lastReceipt, lastInvoice } = paper
           const own = { lastOrder, lastReceipt, lastInvoice }
-          const skipped = skipsVenue ? [await skipping(options, actor, series, paper)] : []
+          const spare = absent.length > 0 ? spareShiftNumbers : 0
+          const last = { ...paper, lastShift: paper.lastShift + spare }
+          const skipped = skipsVenue || spare > 0 ? [await skipping(options, actor, series, last)] : []
           const entries: [AuditLogEntry, ...AuditLogEntry[]] = [
             { actor, action: 'paper-numbers-entered', subject: seriesKey, detail: { numbers: paper } },
             ...skipped.map(({ entry }) => entry),

@@ -23,16 +23,9 @@ export function createShifts(
       carryOut<DrawerDone>(options, by, operationId, cash => {
         const drawer = cash.drawer(number)
         if (drawer.shift) throw shiftIs(drawer.shift)
-        const { currency, today: day } = cash.now
-        const shift = cash.open(drawer, { ...drawer.rest, [currency]: floatMinor })
+        const shift = cash.openTray(drawer, floatMinor)
         cash.putIn(shift)
-        const moreMinor = floatMinor - (drawer.rest[currency] ?? 0)
-        if (moreMinor !== 0)
-          cash.move(
-            { kind: 'float', drawer: number, currency, amountMinor: Math.abs(moreMinor), reason: '' },
-            { [moreMinor > 0 ? 'from' : 'to']: cash.safeShift(), day },
-          )
-        const detail = { ...markOf(shift), floatMinor, currency }
+        const detail = { ...markOf(shift), floatMinor, currency: shift.currency }
         return {
           action: 'shift-opened',
           drawer: number,

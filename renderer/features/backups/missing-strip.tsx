@@ -76,7 +76,7 @@ function saleItem(sale: LostSale): MissingSaleItem {
 /** Omits the amount, because cashiers do a blind count. */
 const conflictItem = (conflict: Conflict): MissingSaleItem => ({
   id: conflict.changeId,
-  name: conflictEntry(conflict, {}).name,
+  name: conflictEntry(conflict, { names: {} }).name,
   at: conflict.at,
   details: [],
 })

@@ -80,9 +80,10 @@ function Likely({ cause, currency }: { cause: DiscrepancyCause; currency: string
         {cause.orderNumber}
       </Link>
       :{' '}
-      {cause.is === 'given-up'
-        ? text[cause.amountMinor > 0 ? 'takenGivenUp' : 'paidGivenUp'](
+      {cause.is === 'given-up' || cause.is === 'lost' || cause.is === 'unbooked'
+        ? text.afterRestore[cause.is](
             formatMoney(Math.abs(cause.amountMinor), currency),
+            cause.amountMinor < 0,
           )
         : text.orders[cause.is]}
     </>

@@ -145,12 +145,13 @@ function recordLines({ openings, tills }: ShiftReport, writer: DrawerDocumentWri
   const note = tills.some(till => till.cancelled) ? text.runningWithoutCancelled : text.runningMeans
   return [
     ...fact(text.openings, format.count(openings)),
-    ...tills.flatMap(({ terminalId, receipts, running, cancelled }): DocumentLine[] => [
+    ...tills.flatMap(({ terminalId, receipts, running, cancelled, recovered = {} }): DocumentLine[] => [
       { label: text.tillNamed(terminalId), look: 'head' },
       ...fact(text.receipts, receipts && [...new Set(receipts)].join('–')),
       ...Object.entries(running).map(([own, minor]) =>
         writerOf(writer, own).amount(text.running, minor - (cancelled?.[own] ?? 0)),
       ),
+      ...Object.entries(recovered).map(([own, minor]) => writerOf(writer, own).amount(text.recovered, minor)),
     ]),
     ...(tills.length > 0 ? [{ label: note, look: 'text' as const }] : []),
   ]

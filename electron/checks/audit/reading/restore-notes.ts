@@ -28,16 +28,29 @@ export function noteShiftCash({ payments, refunds, currency }: Order, { restore:
 
 export function leftOpenOf({ restore, drawers }: Facts, clusterId: string): LeftOpen {
   const shifts = new Set(drawers.shifts.map(markText))
-  const skipped = (series: string) =>
-    drawers.skipped
-      .flatMap(({ of, from, to }) => (of === series ? { from, to } : []))
+  /** The skipped numbers, without those that have been recovered since. */
+  function skipped(series: string, recovered: readonly number[]) {
+    const gaps = drawers.skipped.flatMap(({ of, from, to }) => (of === series ? { from, to } : []))
+    return gaps
       .sort((a, b) => a.from - b.from)
+      .flatMap(({ from, to }) => {
+        const ends = [...recovered.filter(n => from <= n && n <= to).sort((a, b) => a - b), to + 1]
+        return ends.map((end, n) => ({ from: (ends[n - 1] ?? from - 1) + 1, to: end - 1 }))
+      })
+      .filter(({ from, to }) => from <= to)
+  }
   return {
     tills: awaitedTills(restore.tills, clusterId).map(tillName),
     sales: restore.sales,
     conflicts: restore.conflicts,
-    skippedZ: skipped('lastZ'),
-    skippedMovements: skipped('lastMovement'),
+    skippedZ: skipped(
+      'lastZ',
+      drawers.zReports.map(({ z }) => z),
+    ),
+    skippedMovements: skipped(
+      'lastMovement',
+      drawers.movements.map(({ number }) => number),
+    ),
     skippedPapers: restore.tills.flatMap(till => till.skippedPapers?.upTo ?? []),
     lostTills: restore.tills.filter(isGivenUp).map(tillName),
     strayCash: [...restore.cash.values()]

@@ -46,16 +46,21 @@ export const closingRules = [zHash]
 const zChain: AuditRule<Facts> = {
   name: 'z-chain',
   *findings({ drawers: { zReports, last, closedHashes, skipped } }) {
-    const hashes = new Map([[0, ''], ...zReports.map(({ z, hash }): [number, string] => [z, hash])])
-    // After a restore, the chain continues from the last report in the backup.
-    for (const { from, to } of skipped.filter(({ of }) => of === 'lastZ').sort((a, b) => a.from - b.from)) {
+    const hashes = new Map([[0, ['']], ...zReports.map(({ z, hash }): [number, string[]] => [z, [hash]])])
+    const gaps = skipped.filter(({ of }) => of === 'lastZ').sort((a, b) => a.from - b.from)
+    // After a restore, the chain continues from the last report in the backup, or from a report that was recovered since.
+    for (const { from, to } of gaps) {
       const before = hashes.get(from - 1)
-      if (before !== undefined) hashes.set(to, before)
+      if (before) hashes.set(to, [...before, ...(hashes.get(to) ?? [])])
+      else hashes.delete(to)
     }
     // A missing Z report leaves a gap in the numbers, which another rule detects.
-    const seals = (hash: string, z: number) => hash === (hashes.get(z) ?? hash)
+    const seals = (hash: string, z: number) => hashes.get(z)?.includes(hash) ?? true
     for (const { key, z, hash, previousHash } of zReports) {
-      if (!seals(previousHash, z - 1)) yield { keys: [key], detail: coded.finding.zUnsealed() }
+      // A recovered report may follow one that was lost for good. Its audit record still seals it.
+      const isRecovered = gaps.some(({ from, to }) => from <= z && z <= to)
+      if (!isRecovered && !seals(previousHash, z - 1))
+        yield { keys: [key], detail: coded.finding.zUnsealed() }
       if (!closedHashes.has(hash)) yield { keys: [key], detail: coded.finding.hashUnrecorded() }
     }
     if (!seals(last.zHash, last.lastZ))

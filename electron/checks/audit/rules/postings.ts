@@ -22,7 +22,8 @@ const runningTotal: AuditRule<AuditTrailLink> = {
   *findings({ record: { key, value }, running }) {
     const { posting, terminalId } = value
     if (!posting) return
-    const dueMinor = (running.get(`${terminalId} ${posting.currency}`) ?? 0) + turnoverOf(posting)
+    const ownMinor = posting.origin?.isOutsideTotal ? 0 : turnoverOf(posting)
+    const dueMinor = (running.get(`${terminalId} ${posting.currency}`) ?? 0) + ownMinor
     if (posting.runningMinor !== dueMinor)
       yield { keys: [key], detail: coded.finding.runningTotalWrong(posting.runningMinor, dueMinor) }
     // Z reports leave out the cancelled part, so only a posting outside any shift may add its turnover to it.

@@ -1,4 +1,5 @@
 import { lockOn } from '#shared/backups/locks'
+import { lostMoney } from '#shared/backups/lost-money'
 import type { LostOrder } from '#shared/backups/lost-order'
 import type { LeftOver } from '#shared/backups/lost-sale'
 import { readableAddress } from '#shared/base/readable-address'
@@ -12,7 +13,7 @@ import type { Uses } from '../../../terminal/uses'
 import { buyerNamed } from '../../customers'
 import { placesNamed } from '../../selling'
 import { keptForAll } from './plan'
-import { type LostOrderChanges, lostMoney, lostSteps, type OrderStates } from './records'
+import { type LostOrderChanges, lostSteps, type OrderStates } from './records'
 
 /** Describes a loss for an admin. */
 export async function described(

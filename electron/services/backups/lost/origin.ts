@@ -1,3 +1,4 @@
+import { lostMoney } from '#shared/backups/lost-money'
 import { merged } from '#shared/drawers/figures'
 import type { Posting } from '#shared/drawers/posting'
 import type { Order } from '#shared/orders/order'
@@ -5,10 +6,10 @@ import { madeAt } from '#shared/orders/order-rules'
 import type { ReplicaState } from '../../../data/replica'
 import { takenAt } from '../../selling'
 import { parsed } from './numbers'
-import { lostMoney, lostSteps, type OrderStates } from './records'
+import { lostSteps, type OrderStates } from './records'
 
 /** The origin of a recovery's posting. If several steps share the posting, the first step that moved money is used. */
-export function originOf(states: OrderStates): Posting['origin'] {
+export function originOf(states: OrderStates): NonNullable<Posting['origin']> {
   const { before, after } = states
   const { payments, refunds } = lostMoney(states)
   const money = [...payments, ...refunds]

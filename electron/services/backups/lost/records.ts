@@ -53,11 +53,3 @@ export type OrderStates = { before: Order | undefined; after: Order }
 
 export const lostSteps = ({ before, after }: OrderStates) =>
   (after.steps ?? []).filter(({ operationId }) => !before?.operations.includes(operationId))
-
-/** The payments and refunds whose receipts are missing from the cluster's order. */
-export function lostMoney({ before, after }: OrderStates): Pick<Order, 'payments' | 'refunds'> {
-  const known = new Set(before && [...before.payments, ...before.refunds].map(({ receipt }) => receipt))
-  const isLost = ({ receipt }: { receipt?: string | undefined }) =>
-    receipt !== undefined && !known.has(receipt)
-  return { payments: after.payments.filter(isLost), refunds: after.refunds.filter(isLost) }
-}

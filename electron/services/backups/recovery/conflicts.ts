@@ -1,4 +1,4 @@
-import type { Conflict } from '#shared/backups/recovery'
+import type { Conflict, ConflictReason } from '#shared/backups/recovery'
 import { markOfPaper } from '#shared/drawers/settlement'
 import { isSameShift } from '#shared/drawers/shift'
 import type { KeyValue, Op } from '../../../cluster/etcd/model'
@@ -9,6 +9,7 @@ import type { Uses } from '../../../terminal/uses'
 import { orderIn, orderKey } from '../../orders'
 import { listLost, lostOrder, lostStep } from '../../selling'
 import { idOf, type JournalledChange, ordersOf, valuesOf } from '../changes/change'
+import { drawerStepOf, recoversDrawerSteps } from './drawer-steps'
 
 const { audit, conflict, recovered, importRun, closing, drawer, gift, voucher, settlement } = keyspace
 
@@ -23,14 +24,20 @@ export async function listing(
   change: JournalledChange,
   keys: ReadonlyMap<string, KeyValue>,
   revision: number,
+  findReason: () => Promise<ConflictReason>,
 ): Promise<Op[]> {
   const id = idOf(change)
   const dealtWith = put(recovered.key(id), recovered.encode({}))
-  const listed = (one: Conflict) => put(conflict.key(one.changeId), conflict.encode(one))
+  const listed = (one: Parameters<typeof conflict.encode>[0]) =>
+    put(conflict.key(one.changeId), conflict.encode(one))
   const [run] = valuesOf(change, importRun)
   if (run) {
     const { importId: name, startedAt: at } = run
-    return [dealtWith, listed({ changeId: `${change.eraId}.${name}`, at, topic: 'import', name, locks: [] })]
+    const reason = await findReason()
+    return [
+      dealtWith,
+      listed({ changeId: `${change.eraId}.${name}`, at, topic: 'import', name, reason, locks: [] }),
+    ]
   }
   if (keys.has(conflict.key(id))) return []
   const [record] = valuesOf(change, audit)
@@ -56,7 +63,14 @@ export async function listing(
     return [dealtWith]
   }
   const { at = change.at, terminalId, actor, action } = record ?? {}
-  return [listed({ changeId: id, at, ...subject, terminalId, actor, action, locks: locksOf(change, state) })]
+  const reason = await findReason()
+  const step = drawerStepOf(change)
+  const ofShift = {
+    shift: step?.mark,
+    ...(reason.why !== 'damaged' && recoversDrawerSteps(parts) && { step }),
+  }
+  const locks = locksOf(change, state)
+  return [listed({ changeId: id, at, ...subject, ...ofShift, reason, terminalId, actor, action, locks })]
 }
 
 /** Describes the change in a manager's terms. Printed documents take priority, since the manager has those to hand. */

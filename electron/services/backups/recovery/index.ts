@@ -162,8 +162,9 @@ function withLocks(connection: Connection, replica: Replica): Connection {
     const locks = locksIn(replica.state)
     const keys = locks.size === 0 ? [] : writesIn(sent.success).map(({ key }) => key)
     const [lock] = keys.flatMap(key => locks.get(key) ?? locks.get(key.slice(0, key.indexOf(':') + 1)) ?? [])
-    // The transaction that recovers a lost sale lifts its locks.
-    if (!lock || keys.some(key => keyspace.lost.parts(key))) return connection.txn(sent, options)
+    // The transaction that recovers a lost sale or a conflict lifts its locks.
+    if (!lock || keys.some(key => keyspace.lost.parts(key) ?? keyspace.conflict.parts(key)))
+      return connection.txn(sent, options)
     const cause = new Refusal('LOCKED_AFTER_RESTORE', { kind: lock.kind })
     throw new ClusterFailure('refused', `A restore has locked this ${lock.kind}`, 'locked', { cause })
   }

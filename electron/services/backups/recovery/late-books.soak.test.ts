@@ -74,12 +74,8 @@ it('keeps a recovered sale’s till, seller and receipt, and reports a sale that
   await sellSeat(till, 1)
   const faster = await sellSeat(till, 2)
   const back = await venue.start('away')
-  const conflicts = [{ moved: { kind: 'drop', way: 'out' } }]
-  await missing(till).toMatchObject({ sales: [{}, {}], tills: [] })
+  await missing(till).toMatchObject({ sales: [{}, {}], conflicts: [], tills: [] })
   await back.stop()
-  const listed = (await missingAt(till)).conflicts
-  expect.soft(listed).toMatchObject(conflicts)
-  for (const { changeId } of listed) await page.backups.settleConflict({ ...step(), changeId })
   await page.orders.void({ ...stepOn(faster), reason: 'Sold twice' })
   await page.backups.settleLost({ ...step(), terminalId, lostId: orderId })
   await missing(till).toMatchObject({ sales: [] })
@@ -91,16 +87,16 @@ it('keeps a recovered sale’s till, seller and receipt, and reports a sale that
     .soft(await page.orders.find({ of: { by: 'text', text: number } }))
     .toMatchObject({ missing: [{ orderId }] })
   expect.soft(await page.drawers.activity({ shift })).toMatchObject({ sales: 2 })
-  const counted = { cash: { EUR: 140_00 }, cardMachines: [{ terminalId, amountMinor: 80_00 }] }
+  const counted = { cash: { EUR: 135_00 }, cardMachines: [{ terminalId, amountMinor: 80_00 }] }
   expect(await page.drawers.count({ ...step(), shift, counted })).toMatchObject({
     causes: { EUR: [{ is: 'given-up', orderNumber: number, amountMinor: 40_00 }] },
     shift: { counts: [{ cardsExpected: { [terminalId]: 80_00 } }] },
     report: {
       sections: [{ sellers: [{ username: admin.username, count: 2 }] }],
-      tills: [{ terminalId, receipts: [1, 3] }, {}],
+      tills: [{ terminalId, receipts: [1, 3], recovered: { EUR: 40_00 } }],
     },
   })
-  await closeWith(page, shift, 100_00)
+  await closeWith(page, shift, 95_00)
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
 }, 180_000)
 

@@ -69,7 +69,7 @@ it('prefers newer changes when a till returns a week later, recovers the rest, a
 
   const open = {
     sales: [{ orderId, action: 'void' }, { orderId: clashing.orderId }],
-    conflicts: [{ topic: 'settlement' }, { topic: 'z-report', name: '1' }, { topic: 'shift' }],
+    conflicts: [{ topic: 'settlement' }, { topic: 'z-report', name: '1' }],
     tills: [],
   }
   await expect.poll(() => missingAt(south), untilRecovered).toMatchObject(open)

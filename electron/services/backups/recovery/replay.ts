@@ -27,11 +27,13 @@ import {
 import { forgottenIn, someAddress, withoutForgotten } from '../changes/forgetting'
 import { stamping } from '../changes/noting'
 import { listing } from './conflicts'
+import { withSharedKeysMerged } from './drawer-steps'
 import { fenced, RestoreEpochChanged } from './fence'
 import { handedChanges } from './hand-in'
 import { hasPlaces } from './places'
+import { reasonFor } from './reason'
 import type { EpochReading } from './restore-epoch'
-import { type RecoveryVerdict, verdictOn } from './verdict'
+import { type RecoverySnapshot, type RecoveryVerdict, verdictOn } from './verdict'
 
 const { handed, recovered, conflict, audit, claim, stamp } = keyspace
 
@@ -98,11 +100,14 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
       keys,
       hasPlaces: await hasPlaces(options, change, restoreEpoch, revision),
     }
-    const verdict: RecoveryVerdict = isUnfit ? { is: 'conflict', writes: [] } : verdictOn(change, found)
+    const verdict: RecoveryVerdict = isUnfit
+      ? { is: 'conflict', writes: [] }
+      : await judge(options, change, found)
+    const reason = async () => (isUnfit ? { why: 'damaged' as const } : reasonFor(connection, change, found))
     if (await endHoldsOn(options, verdict.writes, keys)) return false
     const marks =
       verdict.is === 'conflict'
-        ? await listing(options, change, keys, revision)
+        ? await listing(options, change, keys, revision, reason)
         : marksOf(change, verdict, keys)
     if (verdict.is !== 'there' && !isUnfit) marks.push(...stampOfErasure(journaled))
     const txn = packed({
@@ -145,6 +150,22 @@ async function replayAll(...[options, reading, onBack]: Parameters<typeof replay
   // so write it again.
   if (restoreEpoch.outcome && hasErased)
     await connection.txn({ compare: [], success: [erasedMark(forgotten.moment.at)] })
+}
+
+/** Gives a conflicting drawer step a second chance with its shared keys merged, and adds those keys to `found`. */
+async function judge(
+  options: ReplayOptions,
+  change: JournalledChange,
+  found: RecoverySnapshot & { keys: Map<string, KeyValue> },
+): Promise<RecoveryVerdict> {
+  const exact = verdictOn(change, found)
+  // A listed step may already have been redone or discarded.
+  if (exact.is !== 'conflict' || found.keys.has(conflict.key(idOf(change)))) return exact
+  const merged = await withSharedKeysMerged(options, change)
+  if (!merged) return exact
+  for (const [key, kv] of merged.keys) found.keys.set(key, kv)
+  const second = verdictOn(merged.change, found)
+  return second.is === 'back' ? second : exact
 }
 
 function stampOfErasure({ writes }: JournalledChange): Op[] {

@@ -29,11 +29,14 @@ export interface RecoverySnapshot {
   hasPlaces: boolean
 }
 
+/** Whether a write's key still has the value that the change replaced. */
+export const isAsExpected = ({ key, was, erases }: JournalledWrite, keys: RecoverySnapshot['keys']) =>
+  erases || fingerprint(key, lasting(key, keys.get(key))) === was
+
 export function verdictOn(change: JournalledChange, found: RecoverySnapshot): RecoveryVerdict {
   if (isThere(change, found)) return { is: 'there', writes: [] }
   const { era: restoreEpoch, keys, hasPlaces } = found
-  const isAsFound = ({ key, was, erases }: JournalledWrite) =>
-    erases || fingerprint(key, lasting(key, keys.get(key))) === was
+  const isAsFound = (write: JournalledWrite) => isAsExpected(write, keys)
   const those = (...ways: ReturnType<typeof comesBack>[]) =>
     change.writes.filter(({ key }) => ways.includes(comesBack(key)))
   const trail = those('trail')

@@ -1,31 +1,30 @@
 import type { ReactNode } from 'react'
 import { givenUpAmong } from '#shared/backups/given-up'
-import type { Review } from '#shared/backups/lost-order'
 import type { LostSale } from '#shared/backups/lost-sale'
 import type { Conflict } from '#shared/backups/recovery'
 import { timeZoneNow } from '../../../stores/terminal'
 import { formatMoney } from '../../../ui/text'
 import { givenUpWords } from '../../../ui/text/given-up'
 import { ordersText, toDecideText as text } from '../../../ui/text/later'
-import { conflictEntry } from './entries'
+import { type ConflictContext, conflictEntry } from './entries'
 import { OrderLink } from './entry-item'
 
 /** The items recently recovered or written off. */
 export function Decided({
   sales,
   conflicts,
-  names,
+  context,
 }: {
   sales: LostSale[]
   conflicts: Conflict[]
-  names: Review['names']
+  context: ConflictContext
 }) {
   const givenUp = givenUpAmong(sales)
   const recovered = sales.filter(({ settled }) => settled?.broughtBack)
   const count = givenUp.length + recovered.length + conflicts.length
   if (count === 0) return null
   const how = ({ by = '', broughtBack, isUnbooked }: Partial<LostSale['settled']> = {}) =>
-    isUnbooked ? text.unbooked : broughtBack ? text.recovered : text.doneBy(names[by] ?? by)
+    isUnbooked ? text.unbooked : broughtBack ? text.recovered : text.doneBy(context.names[by] ?? by)
   return (
     <details className="border-line border-t px-4 py-2">
       <summary className="cursor-pointer rounded-key text-ink-soft">{text.decided(count)}</summary>
@@ -54,7 +53,12 @@ export function Decided({
           />
         ))}
         {conflicts.map(conflict => (
-          <Line key={conflict.changeId} {...conflictEntry(conflict, names)} notes={[how(conflict.settled)]} />
+          <Line
+            key={conflict.changeId}
+            {...conflictEntry(conflict, context)}
+            {...(conflict.settled?.broughtBack && { afterDone: '' })}
+            notes={[how(conflict.settled)]}
+          />
         ))}
       </ul>
     </details>

@@ -1,6 +1,7 @@
 import { lockOn } from '#shared/backups/locks'
 import type { LostOrder, Review } from '#shared/backups/lost-order'
 import type { Conflict, Lock } from '#shared/backups/recovery'
+import type { ShiftMark } from '#shared/drawers/shift-mark'
 import { sum } from '#shared/orders/worth'
 import { goodsName } from '../../../sale/rules/goods'
 import { timeZoneNow } from '../../../stores/terminal'
@@ -25,6 +26,8 @@ export interface RecoveryConflictEntry {
   remedy?: string | undefined
   /** What to do after writing the item off. Until then, it may still be recovered automatically, along with its payment. */
   afterDone: string
+  /** The entry stands for all the conflicts of a shift. */
+  isShift?: true
 }
 
 const joined = (parts: unknown[], by: string) => parts.filter(Boolean).join(by)
@@ -79,7 +82,53 @@ export function orderEntry(order: LostOrder): RecoveryConflictEntry {
   }
 }
 
-export function conflictEntry(conflict: Conflict, names: Review['names']): RecoveryConflictEntry {
+/** What the entries need to know about people, tills and the current state of the drawers. */
+export type ConflictContext = Pick<Review, 'names' | 'tills' | 'reasons'>
+
+const reasonOf = ({ changeId, reason }: Conflict, { reasons }: ConflictContext) =>
+  reasons?.[changeId] ?? reason
+
+function reasonWords(conflict: Conflict, context: ConflictContext): string {
+  const reason = reasonOf(conflict, context)
+  if (!reason) return text.noReason
+  const till = (id: string | undefined, otherwise: string) => (id ? (context.tills?.[id] ?? id) : otherwise)
+  const [other, own] = [till(reason.terminalId, text.anotherTill), till(conflict.terminalId, text.itsTill)]
+  return text.reasons[reason.why]({ other, own, number: reason.number ?? 0 })
+}
+
+/** One entry for all the conflicts of a shift, oldest first. */
+export function shiftEntry(
+  shift: ShiftMark,
+  conflicts: Conflict[],
+  context: ConflictContext,
+): RecoveryConflictEntry {
+  const entries = conflicts.map(conflict => ({ ...conflict, ...conflictEntry(conflict, context) }))
+  const distinct = (texts: (string | undefined)[]) => [...new Set(texts.flatMap(text => text ?? []))]
+  const [reason] = conflicts.flatMap(conflict => reasonOf(conflict, context) ?? [])
+  const remedies: Partial<Record<string, (number: number) => string>> = text.shift.remedy
+  // A count or a change of till needs no advice of its own.
+  const printed = entries.filter(({ topic }) => topic !== 'shift')
+  return {
+    isShift: true,
+    name: text.shift.name(shift.number, shift.drawer),
+    happened: entries.flatMap(({ topic, name, sum, happened }) =>
+      happened.map(step => ({ ...step, what: joined([topic !== 'shift' && name, step.what, sum], ' · ') })),
+    ),
+    why: joined(
+      distinct(entries.map(({ why }) => why)).filter((why, n) => n === 0 || why !== text.reasons.earlier()),
+      ' ',
+    ),
+    locked: distinct(entries.flatMap(({ locked }) => locked)),
+    remedy: reason && remedies[reason.why]?.(reason.number ?? 0),
+    afterDone: joined(
+      distinct((printed.length > 0 ? printed : entries).map(({ afterDone }) => afterDone)),
+      ' ',
+    ),
+  }
+}
+
+export function conflictEntry(conflict: Conflict, context: ConflictContext): RecoveryConflictEntry {
+  const { names } = context
   const { topic, name = '', money, moved, action = '', actor = '', at, terminalId } = conflict
   const locks = conflict.locks.map(lockOn)
   // A person is identified by username, and an import by id.
@@ -88,10 +137,9 @@ export function conflictEntry(conflict: Conflict, names: Review['names']): Recov
       ? names[name]
       : topic !== 'import' && performanceName({ eventName: name, eventStart: conflict.start }, timeZoneNow())
   const amount = money && formatMoney(money.amountMinor, money.currency)
-  const advice = joined(
-    [text.topics[topic].next, topic === 'z-report' && locks.length > 0 && text.closeAgain],
-    ' ',
-  )
+  const { why = locks.length > 0 ? 'changed' : 'closed' } = reasonOf(conflict, context) ?? {}
+  const isStillOpen = topic === 'z-report' && !['closed', 'earlier'].includes(why)
+  const advice = joined([text.topics[topic].next, isStillOpen && text.closeAgain], ' ')
   return {
     name: joined([text.topics[topic].name, which], ' '),
     sum:
@@ -112,7 +160,7 @@ export function conflictEntry(conflict: Conflict, names: Review['names']): Recov
         who: whoAt(names[actor], terminalId),
       },
     ],
-    why: text.conflictWhy,
+    why: reasonWords(conflict, context),
     locked: locks.map(lockWords),
     afterDone: advice,
   }

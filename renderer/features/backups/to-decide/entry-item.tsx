@@ -23,6 +23,7 @@ interface EntryProps {
 /** One unresolved item. A write-off cannot be undone, so the user must confirm it, and No has the focus. */
 export function EntryItem({ entry, order, onRecover, onDone }: EntryProps) {
   const { name, why, locked, remedy, money = [] } = entry
+  const words = entry.isShift ? text.shift : text
   const timeZone = useTimeZone()
   const now = useNow(60_000)
   const [question, setQuestion] = useState<'asked' | 'withdrawn'>()
@@ -56,17 +57,17 @@ export function EntryItem({ entry, order, onRecover, onDone }: EntryProps) {
           </Fact>
         )}
         <Fact of="toDo">
-          <strong className="font-[550]">{remedy ?? `${text.pressDone} ${entry.afterDone}`}</strong>
+          <strong className="font-[550]">{remedy ?? `${words.pressDone} ${entry.afterDone}`}</strong>
         </Fact>
-        <Fact of="otherwise">{why && remedy && `${text.pressDone} ${entry.afterDone}`}</Fact>
+        <Fact of="otherwise">{why && remedy && `${words.pressDone} ${entry.afterDone}`}</Fact>
       </dl>
       <FailureCallout state={state} />
       {question === 'asked' ? (
-        <Callout tone="warn" title={text.question(name)}>
+        <Callout tone="warn" title={words.question(name)}>
           {locked.length > 0 && text.frees(locked)}
           <span className="mt-1.5 flex flex-wrap gap-1.5">
             <Button busy={busy} onClick={() => void run(onDone)}>
-              {text.yes}
+              {words.yes}
             </Button>
             <Button autoFocus onClick={() => setQuestion('withdrawn')}>
               {text.no}
@@ -81,7 +82,7 @@ export function EntryItem({ entry, order, onRecover, onDone }: EntryProps) {
             </Button>
           )}
           <Button autoFocus={question === 'withdrawn'} onClick={() => setQuestion('asked')}>
-            {text.done}
+            {words.done}
           </Button>
         </div>
       )}

@@ -69,6 +69,7 @@ const givenUp = (sale: LostSale): LostSale => ({
 })
 
 const closed = { at, terminalId, actor: 'aoife', money: { amountMinor: 140_00, currency: 'EUR' } }
+const shift = { number: 22, drawer: 1, day: at.slice(0, 10) }
 const conflicts: Conflict[] = [
   {
     ...closed,
@@ -76,10 +77,39 @@ const conflicts: Conflict[] = [
     topic: 'settlement',
     name: '1, Night Freight',
     action: 'settlement-closed',
+    reason: { why: 'changed', terminalId: 'T01' },
     locks: ['settlement:'],
   },
-  { ...closed, changeId: 'c', topic: 'movement', name: '31', moved: { kind: 'drop', way: 'out' }, locks: [] },
-  { ...closed, changeId: 'a', topic: 'z-report', name: '20', action: 'shift-closed', locks: ['drawer:001'] },
+  {
+    ...closed,
+    changeId: 'd',
+    shift: { ...shift, number: 23 },
+    reason: { why: 'in-use', number: 22 },
+    topic: 'shift',
+    action: 'shift-opened',
+    money: undefined,
+    locks: [],
+  },
+  {
+    ...closed,
+    changeId: 'a',
+    shift,
+    reason: { why: 'figures' },
+    topic: 'z-report',
+    name: '20',
+    action: 'shift-closed',
+    locks: ['drawer:001'],
+  },
+  {
+    ...closed,
+    changeId: 'c',
+    shift,
+    reason: { why: 'repeated', terminalId: 'T01', number: 33 },
+    topic: 'movement',
+    name: '31',
+    moved: { kind: 'drop', way: 'out' },
+    locks: [],
+  },
 ]
 
 const listing = (lostSales: LostSale[], conflicts: Conflict[]): Omit<GalleryState, 'shows'> => ({
@@ -88,7 +118,7 @@ const listing = (lostSales: LostSale[], conflicts: Conflict[]): Omit<GalleryStat
     Object.assign(answers['backups.state'], {
       lostSales,
       conflicts,
-      review: { orders, names: { aoife: 'Aoife Byrne' } },
+      review: { orders, names: { aoife: 'Aoife Byrne' }, tills: { T01: 'Office', T02: 'Foyer' } },
     }),
 })
 

@@ -3,6 +3,7 @@ import type { BackupsState } from '#shared/backups/contract'
 import type { LostOrder } from '#shared/backups/lost-order'
 import { newId } from '#shared/base/ids'
 import { isRefusal } from '#shared/contract/refusals'
+import { isSameShift } from '#shared/drawers/shift'
 import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -14,7 +15,7 @@ import { useAction } from '../../../ui/use-action'
 import { useNow } from '../../../ui/use-now'
 import { isStillTold } from '../still-told'
 import { Decided } from './decided'
-import { conflictEntry, orderEntry, type RecoveryConflictEntry } from './entries'
+import { conflictEntry, orderEntry, type RecoveryConflictEntry, shiftEntry } from './entries'
 import { EntryItem, OrderLink } from './entry-item'
 
 /** A record can only be resolved once, so a retry does not need to reuse the operation id. */
@@ -28,7 +29,7 @@ export function ToDecide({
   review,
 }: Pick<BackupsState, 'lostSales' | 'conflicts' | 'review'>) {
   const now = useNow(60_000)
-  const names = review?.names ?? {}
+  const context = review ?? { names: {} }
   const undecided = new Set(lostSales.flatMap(({ settled, orderId }) => (settled ? [] : orderId)))
   const orders = review?.orders.filter(({ orderId }) => undecided.has(orderId)) ?? []
   const open = conflicts.filter(({ settled }) => !settled).reverse()
@@ -93,13 +94,17 @@ export function ToDecide({
           item(order.lostId, orderEntry(order), () => terminal.backups.settleLost(stepOn(order)), order),
         )}
         {open.map(conflict => {
-          const { changeId } = conflict
-          return item(changeId, conflictEntry(conflict, names), () =>
-            terminal.backups.settleConflict({ operationId: newId(), changeId }),
-          )
+          const { changeId, shift } = conflict
+          if (!shift)
+            return item(changeId, conflictEntry(conflict, context), () =>
+              terminal.backups.settleConflict({ operationId: newId(), changeId }),
+            )
+          const ofShift = open.filter(other => isSameShift(shift, other.shift))
+          const settle = () => terminal.backups.settleShift({ operationId: newId(), shift })
+          return conflict === ofShift[0] && item(changeId, shiftEntry(shift, ofShift, context), settle)
         })}
       </ul>
-      <Decided {...decided} names={names} />
+      <Decided {...decided} context={context} />
     </Card>
   )
 }

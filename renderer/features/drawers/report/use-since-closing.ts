@@ -7,10 +7,11 @@ import { useRead } from '../../../ui/use-latest'
 export function useSinceClosing(closing: Closing, today: string) {
   const { day, currency } = closing.shift
   return useRead(async () => {
-    const [[page], { movements }] = await Promise.all([
+    const [[page], { movements, recoveredShifts }] = await Promise.all([
       terminal.reports.read([{ names: ['by-shift'], filter: { from: day, until: day, currency } }]),
       terminal.drawers.days({ from: day, until: today }),
     ])
-    return sinceClosing(closing, { currency, movements, taken: takenIn(page?.reports[0]?.rows ?? []) })
+    const taken = takenIn(page?.reports[0]?.rows ?? [])
+    return sinceClosing(closing, { currency, movements, recoveredShifts, taken })
   })
 }

@@ -16,6 +16,7 @@ export interface ReconciliationDay {
   currency: string
   /** The closings of the tray shifts that began on this day, plus the safe's closing if it was counted on this day. */
   closings: readonly Closing[]
+  recoveredShifts?: readonly number[] | undefined
   /** Keyed by id. */
   tillNames?: Record<string, string> | undefined
   /** The end-of-day settlements of the integrated card terminals. */

@@ -59,6 +59,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       day,
       currency,
       closings,
+      recoveredShifts: closed.answer.recoveredShifts,
       tillNames: closed.answer.tillNames,
       cardDays: closed.answer.cardDays?.filter(
         cardDay => cardDay.day === day && cardDay.currency === currency,

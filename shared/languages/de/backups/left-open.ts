@@ -71,8 +71,7 @@ export const paperNumbersText: Catalogue['paperNumbersText'] = {
   startOrCorrect:
     'Fragen Sie einen Admin, welche Kassen zu starten sind, oder tragen Sie höhere Nummern ein.',
   correct: 'Ändern Sie jede Nummer, die auf Papier höher ist.',
-  where:
-    'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege. Zählen Sie seither begonnene Schichten dazu.',
+  where: 'Siehe „Letzte Nummern“ im neuesten Z-Bericht, und spätere Belege.',
   ofVenue: 'Im ganzen Haus',
   ofTill: terminalId => `Nur Nummern, die mit ${terminalId} beginnen`,
   series: {

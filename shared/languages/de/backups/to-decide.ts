@@ -77,7 +77,7 @@ export const toDecideText: Catalogue['toDecideText'] = {
   topics: {
     'z-report': {
       name: 'Z-Bericht',
-      next: 'Heben Sie den gedruckten Z-Bericht für die Buchhaltung auf: Er fehlt in den Büchern. Geben Sie kein Bargeld erneut ab.',
+      next: 'Kennzeichnen Sie den gedruckten Z-Bericht als ersetzt, und heben Sie ihn für die Buchhaltung auf. Geben Sie kein Bargeld erneut ab.',
     },
     settlement: {
       name: 'Abrechnung',
@@ -106,7 +106,7 @@ export const toDecideText: Catalogue['toDecideText'] = {
     other: { name: 'Andere Änderung', next: `Fragen Sie, wer damals an dieser Kasse war, und ${repeat}` },
   },
   closeAgain:
-    'Die Schicht ist wieder offen: Zählen Sie sie mit den Beträgen dieses Papiers samt späteren Einnahmen, und schließen Sie sie ab. Die Buchhaltung darf nur einen der beiden Z-Berichte verwenden.',
+    'Zählen Sie die Schicht erneut, und schließen Sie sie ab. Geben Sie das Bargeld des gedruckten Berichts ein, zuzüglich späterer Einnahmen dieser Schicht und abzüglich des Bargelds, das Sie für aufgegebene Aufträge zurückgezahlt haben.',
   did: {
     created: 'Angelegt',
     issued: 'Ausgestellt',
@@ -123,8 +123,43 @@ export const toDecideText: Catalogue['toDecideText'] = {
   moved: { in: sum => `${sum} eingelegt`, out: sum => `${sum} entnommen` },
   expected: sum => `${sum} erwartet`,
   balance: sum => `${sum} Guthaben`,
-  conflictWhy:
-    'Es wurde seit der Wiederherstellung erneut geändert oder baut auf etwas auf, das ebenfalls fehlt.',
+  reasons: {
+    changed: ({ other, own }) => `Dies wurde an ${other} geändert, während ${own} aus war.`,
+    numbered: ({ other, own }) => `An ${other} wurden Belegnummern vergeben, während ${own} aus war.`,
+    missing: () => 'Es ändert etwas, das entfernt wurde oder nicht zurückgeholt werden konnte.',
+    earlier: () => 'Es baut auf einer früheren Änderung auf, die nicht zurückgeholt werden konnte.',
+    places: () => 'Die Veranstaltung ist abgesagt, oder die Plätze sind nicht mehr verfügbar.',
+    damaged: () => 'Der Eintrag ist beschädigt oder zu groß.',
+    closed: ({ other, own, number }) =>
+      `${other} hat diese Schicht mit Z-Bericht ${number} abgeschlossen, während ${own} aus war.`,
+    continued: () => 'Die Schicht wurde seit dieser Zählung weiter benutzt oder erneut gezählt.',
+    'in-use': ({ number }) => `Die Kassenlade wird für Schicht ${number} benutzt.`,
+    number: ({ own, number }) => `Die Nummer ${number} wurde erneut vergeben, während ${own} aus war.`,
+    repeated: ({ other, number }) =>
+      `Derselbe Betrag wurde an ${other} erneut gebucht, als Bargeldbewegung ${number}.`,
+    orders: () => 'Der Z-Bericht enthält Aufträge, die noch nicht zurückgeholt sind.',
+    figures: () =>
+      'Die Verkäufe und Bargeldbewegungen der Schicht ergeben nicht mehr den gedruckten Z-Bericht.',
+    'numbers-due': () => 'Die letzten gedruckten Nummern sind noch nicht eingegeben.',
+  },
+  noReason: 'Eine frühere Version hat dies aufgelistet und den Grund nicht festgehalten.',
+  anotherTill: 'einer anderen Kasse',
+  itsTill: 'die ursprüngliche Kasse',
+  shift: {
+    name: (number, drawer) => `Schicht ${number}, ${drawer === 0 ? 'Tresor' : `Kassenlade ${drawer}`}`,
+    remedy: {
+      'in-use': number =>
+        `Schließen Sie Schicht ${number} wie gewohnt ab. Diese Schicht wird dann automatisch zurückgeholt.`,
+      orders: () =>
+        'Klären Sie zuerst die Aufträge dieser Schicht. Werden alle zurückgeholt, kommt auch der Z-Bericht zurück.',
+      'numbers-due': () =>
+        'Geben Sie sie unter Kassenlade ein. Diese Schicht wird dann automatisch zurückgeholt.',
+    },
+    pressDone: 'Drücken Sie „Schicht klären…“.',
+    done: 'Schicht klären…',
+    question: name => `${name}: Zurückholen, was möglich ist, und den Rest endgültig aufgeben?`,
+    yes: 'Ja, klären',
+  },
   recover: 'Zurückholen',
   recoverAll: n => `${count(n)} Aufträge zurückholen`,
   done: 'Aufgeben…',

@@ -154,6 +154,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
   tillNamed: till => `Kasse ${till}`,
   receipts: 'Belege',
   running: 'Umsatzzähler',
+  recovered: 'Zurückgeholt, nicht im Zähler',
   runningMeans:
     'Der Umsatzzähler enthält alle Buchungen der Kasse, auch außerhalb von Schichten, etwa eine Absage.',
   runningWithoutCancelled:

@@ -197,10 +197,16 @@ export const drawerText: Catalogue['drawerText'] = {
       over: sum => `${sum} zu viel beim Abschluss`,
     },
     noCause: 'Kein einzelner Verkauf, keine Erstattung und kein Schein hat diesen Betrag.',
-    takenGivenUp: sum =>
-      `Eine Barzahlung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Liegt das Geld noch in der Kassenlade?`,
-    paidGivenUp: sum =>
-      `Eine Barerstattung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Fehlt sie noch in den Büchern?`,
+    afterRestore: {
+      'given-up': (sum, isRefund) =>
+        isRefund
+          ? `Eine Barerstattung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Fehlt sie noch in den Büchern?`
+          : `Eine Barzahlung von ${sum} wurde nach einer Wiederherstellung aufgegeben. Liegt das Geld noch in der Kassenlade?`,
+      lost: (sum, isRefund) =>
+        `Eine ${isRefund ? 'Barerstattung' : 'Barzahlung'} von ${sum} muss nach einer Wiederherstellung noch zurückgeholt oder aufgegeben werden. Sie können die Schicht trotzdem abschließen.`,
+      unbooked: (sum, isRefund) =>
+        `Eine ${isRefund ? 'Barerstattung' : 'Barzahlung'} von ${sum} wurde nach einer Wiederherstellung zurückgeholt. Sie fehlt in diesem Bericht, zählt aber im Tagesabschluss mit.`,
+    },
     takenOutside: sum =>
       `Diese Kasse hat ${sum} bar eingenommen, als keine Kassenlade eingesetzt war. Haben Sie das mitgezählt?`,
     paidOutside: sum =>

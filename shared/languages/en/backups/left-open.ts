@@ -73,8 +73,7 @@ export const paperNumbersText = {
   startOrCorrect:
     'Ask an admin which tills to start, or update the numbers below if your printouts show higher ones.',
   correct: 'Update the numbers below if your printouts show higher ones.',
-  where:
-    'Check “Last numbers” on the latest Z report and anything printed after it. Include any shifts started since then.',
+  where: 'Check “Last numbers” on the latest Z report and anything printed after it.',
   ofVenue: 'Across all tills',
   ofTill: (terminalId: string) => `Only numbers that begin with ${terminalId}`,
   series: {

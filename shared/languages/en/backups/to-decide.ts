@@ -1,9 +1,12 @@
 import type { RestoreObstacle } from '../../../backups/obstacle'
-import type { ChangeTopic, Lock } from '../../../backups/recovery'
+import type { ChangeTopic, ConflictReason, Lock } from '../../../backups/recovery'
 import { count, counted, listOf } from '../format'
 
 const comesBack = 'The order can then be recovered.'
 const again = (where: string) => `Check it under ${where}, and make the change again if it is still needed.`
+
+/** `own` is the till that made the conflicting change, and `other` the one that contradicted it. */
+type Involved = { own: string; other: string; number: number }
 
 /** The list of recovery conflicts after a restore. */
 export const toDecideText = {
@@ -78,7 +81,7 @@ export const toDecideText = {
   topics: {
     'z-report': {
       name: 'Z report',
-      next: 'This Z report is missing from the accounts, so keep the printed copy for your bookkeeper. Do not hand over the cash again.',
+      next: 'Mark the printed Z report as replaced and keep it for your bookkeeper. Do not hand over the cash again.',
     },
     settlement: {
       name: 'Settlement',
@@ -113,7 +116,7 @@ export const toDecideText = {
     },
   } satisfies Record<ChangeTopic, { name: string; next: string }>,
   closeAgain:
-    'The shift has reopened. For the count, enter the amounts on the printed report plus any takings since then, and close the shift. Your bookkeeper must use only one of the two Z reports.',
+    'Count and close the shift again. Enter the cash on the printed report, plus anything taken in this shift since then, minus any cash returned for discarded orders.',
   /** Keyed by the last word of the audit trail action. */
   did: {
     created: 'Created',
@@ -131,7 +134,43 @@ export const toDecideText = {
   moved: { in: (sum: string) => `${sum} paid in`, out: (sum: string) => `${sum} paid out` },
   expected: (sum: string) => `${sum} expected`,
   balance: (sum: string) => `${sum} remaining`,
-  conflictWhy: 'It has been changed again since the restore, or depends on something else that is missing.',
+  reasons: {
+    changed: ({ other, own }: Involved) => `It was changed at ${other} while ${own} was off.`,
+    numbered: ({ other, own }: Involved) => `Document numbers were issued at ${other} while ${own} was off.`,
+    missing: () => 'It changes something that has been removed or could not be recovered.',
+    earlier: () => 'It depends on an earlier change that could not be recovered.',
+    places: () => 'Its event has been cancelled, or its seats are no longer available.',
+    damaged: () => 'Its record is damaged or too large to recover.',
+    closed: ({ other, own, number }: Involved) =>
+      `${other} closed this shift with Z report ${number} while ${own} was off.`,
+    continued: () => 'The shift has been used or counted again since this count.',
+    'in-use': ({ number }: Involved) => `Its drawer is in use for shift ${number}.`,
+    number: ({ own, number }: Involved) => `The number ${number} was issued again while ${own} was off.`,
+    repeated: ({ other, number }: Involved) =>
+      `The same amount has been entered again at ${other}, as cash movement ${number}.`,
+    orders: () => 'The Z report includes orders that have not been recovered yet.',
+    figures: () => 'The shift’s sales and cash movements no longer add up to the printed Z report.',
+    'numbers-due': () => 'The last printed numbers have not been entered yet.',
+  } satisfies Record<ConflictReason['why'], (involved: Involved) => string>,
+  noReason: 'It was listed by an earlier version, which did not record the reason.',
+  anotherTill: 'another till',
+  itsTill: 'the original till',
+  /** The entry for all the conflicts of a shift. */
+  shift: {
+    name: (number: number, drawer: number) =>
+      `Shift ${number}, ${drawer === 0 ? 'safe' : `drawer ${drawer}`}`,
+    remedy: {
+      'in-use': (number: number) =>
+        `Close shift ${number} as usual. This shift is then recovered automatically.`,
+      orders: () =>
+        'Resolve this shift’s orders first. If they are all recovered, the Z report is recovered too.',
+      'numbers-due': () => 'Enter them under Cash drawer. This shift is then recovered automatically.',
+    },
+    pressDone: 'Click “Resolve shift…”.',
+    done: 'Resolve shift…',
+    question: (name: string) => `${name}: recover what is possible and discard the rest permanently?`,
+    yes: 'Yes, resolve',
+  },
   recover: 'Recover',
   recoverAll: (n: number) => `Recover ${count(n)} orders`,
   done: 'Discard…',

@@ -156,6 +156,7 @@ export const drawerPaperText = {
   tillNamed: (till: string) => `Till ${till}`,
   receipts: 'Receipts',
   running: 'Running total',
+  recovered: 'Recovered, not in running total',
   runningMeans:
     'The running total covers everything ever recorded at the till, including transactions outside shifts, such as performance cancellations.',
   runningWithoutCancelled:

@@ -190,10 +190,16 @@ export const drawerText = {
       over: (sum: string) => `${sum} over at closing`,
     },
     noCause: 'No single sale, refund or banknote matches this amount.',
-    takenGivenUp: (sum: string) =>
-      `${sum} was taken in cash, but the record was discarded after a restore. Is the cash still in the drawer?`,
-    paidGivenUp: (sum: string) =>
-      `${sum} was refunded in cash, but the record was discarded after a restore. Is the refund still missing from the accounts?`,
+    afterRestore: {
+      'given-up': (sum: string, isRefund: boolean) =>
+        isRefund
+          ? `${sum} was refunded in cash, but the record was discarded after a restore. Is the refund still missing from the accounts?`
+          : `${sum} was taken in cash, but the record was discarded after a restore. Is the cash still in the drawer?`,
+      lost: (sum: string, isRefund: boolean) =>
+        `${sum} was ${isRefund ? 'refunded' : 'taken'} in cash, but an admin still has to recover or discard the record after a restore. You can close the shift anyway.`,
+      unbooked: (sum: string, isRefund: boolean) =>
+        `${sum} was ${isRefund ? 'refunded' : 'taken'} in cash and recovered after a restore. It is missing from this report, but the daily reconciliation includes it.`,
+    },
     takenOutside: (sum: string) =>
       `This till took ${sum} in cash outside a shift. Is that cash included in your count?`,
     paidOutside: (sum: string) =>

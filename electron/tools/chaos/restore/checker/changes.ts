@@ -13,7 +13,12 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   const world = worldAfter(steps)
   const textOf = ({ key, value }: HistoryWrite) => `${key} ${value}`
   const written = new Set(steps.flatMap(({ changes }) => changes.map(textOf)))
-  const conflicts = openIn(world, 'conflict').map(({ changeId }) => Number(String(changeId).split('.')[1]))
+  const revisionOf = ({ changeId }: RestoredValue) => Number(String(changeId).split('.')[1])
+  const conflicts = openIn(world, 'conflict').map(revisionOf)
+  const redone = steps
+    .flatMap(step => valuesIn(step, 'conflict'))
+    .filter(({ settled }) => (settled as RestoredValue | undefined)?.broughtBack)
+    .map(revisionOf)
   const lost = openIn(world, 'lost').map(({ order }) => order as RestoredValue | undefined)
   const erased = [...world.values()].flatMap(({ value }) =>
     value.erasedAt ? String(value.username ?? value.orderId) : [],
@@ -27,6 +32,7 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   return step => {
     if (step.changes.some(write => isKind('audit', write.key) && backup.has(textOf(write)))) return 'there'
     if (conflicts.includes(step.revision)) return 'open'
+    if (redone.includes(step.revision)) return 'recordless'
     const orders = valuesIn(step, 'order')
     if (orders.length > 0) {
       if (orders.every(order => include([storedAs(order)], order))) return 'there'
@@ -35,7 +41,11 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
     }
     const lasting = step.changes.filter(({ key, value, leaseId }) => value && !leaseId && !isUpkeep(key))
     const missing = lasting.filter(write => !isBack(write))
-    if (missing.length === 0) return 'there'
+    const isRecorded = step.changes.some(write => isKind('audit', write.key) && isBack(write))
+    // A late drawer step is merged with the number series and with the safe's current shift.
+    const isMerged = ({ key }: HistoryWrite) =>
+      isRecorded && /^(series:|drawer:0+$|movement:)/.test(key) && world.has(key)
+    if (missing.every(isMerged)) return 'there'
     return missing.every(({ key }) => /^(audit|ledger|step):/.test(key)) ? 'recordless' : 'gone'
   }
 }

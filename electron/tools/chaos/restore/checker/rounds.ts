@@ -28,7 +28,7 @@ export function lockViolations({ steps }: Age): ChaosViolation[] {
   for (const step of steps) {
     applied(world, step)
     const keys = step.changes.map(({ key }) => key)
-    if (isReplay(step) || keys.some(key => isKind('lost', key))) {
+    if (isReplay(step) || keys.some(key => isKind('lost', key) || isKind('conflict', key))) {
       const left = locked.length > 0 ? lockedIn(world) : []
       locked = locked.filter(key => left.includes(key))
     } else if (valuesIn(step, 'era').some(({ round }) => !round)) locked = lockedIn(world)

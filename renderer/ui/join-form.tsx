@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from 'react'
+import { isRefusal } from '#shared/contract/refusals'
 import { readCode } from '#shared/tills/invitation-code'
 import { terminal } from '../transport'
 import { Callout } from './banner'
@@ -17,16 +18,18 @@ export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: bool
   const [code, setCode] = useState('')
   const [problem, setProblem] = useState<string>()
   const [came, setCame] = useState<{ blockedBy?: string }>()
-  const { state, busy, run } = useAction(async (typed: string) => {
-    const { saved, nodes } = await terminal.access.join({ code: typed })
+  const { state, busy, run } = useAction(async (typed: string, evenIfSelling?: true) => {
+    const { saved, nodes } = await terminal.access.join({ code: typed, evenIfSelling })
     const wrong = nodes.find(node => node.problem)?.problem
     const { what = '', next = '' } = wrong ? explain(wrong) : {}
     setCame(saved ? {} : { blockedBy: `${what} ${next}` })
     if (!saved) return
     setCode('')
     onJoined?.()
-    if (startsAgain) await terminal.access.startAgain()
+    if (startsAgain || evenIfSelling) await terminal.access.startAgain()
   })
+  const failure = state.status === 'failed' && state.failure
+  const isNeeded = isRefusal(failure, 'COMPUTERS_REFUSED') && failure.data.reason === 'votes'
 
   function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
@@ -57,6 +60,14 @@ export function JoinForm({ startsAgain = false, onJoined }: { startsAgain?: bool
         </Button>
       </div>
       <FailureCallout state={state} />
+      {isNeeded && (
+        <div className="flex items-center gap-3">
+          <p className="grow text-ink-soft">{text.restoredElsewhere}</p>
+          <Button kind="danger" className="shrink-0" onClick={() => void run(code, true)}>
+            {text.joinAnyway}
+          </Button>
+        </div>
+      )}
       {came && (
         <Callout tone={came.blockedBy ? 'warn' : 'ok'} title={came.blockedBy ? text.blocked : text.joined}>
           {came.blockedBy ?? (startsAgain ? text.starting : text.restart)}

@@ -61,9 +61,12 @@ export const accessContract = {
     .output(z.looseObject({ nodes: z.array(nodeTest) })),
   /** Saves the settings for the next start, but only if they pass the test, because a till that cannot start cannot sell. */
   save: writes('anyone').input(about).output(saved).errors(refusing('COMPUTERS_REFUSED')),
-  /** Like `save`, but fetches the settings from the till that created this invitation code. */
+  /**
+   * Like `save`, but fetches the settings from the till that created this invitation code. `evenIfSelling` lets a voting
+   * node leave a working cluster, which is necessary once the venue has been restored elsewhere.
+   */
   join: writes('anyone')
-    .input(z.strictObject({ code: z.string().max(200) }))
+    .input(z.strictObject({ code: z.string().max(200), evenIfSelling: z.boolean().optional() }))
     .output(saved)
     .errors(refusing('INVITATION_UNUSABLE', 'COMPUTERS_REFUSED')),
   /** Switches to this computer's own cluster at the next start. */

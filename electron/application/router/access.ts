@@ -23,7 +23,9 @@ export const accessRoutes = (base: Base, options: RouterOptions): Implemented<'a
       nodes: await options.access.test(input.access, input.isEdit),
     })),
     save: access.save.handler(({ input }) => options.access.save(input.access, input.isEdit)),
-    join: access.join.handler(({ input }) => options.access.join(input.code, { hasGivenWay: hasGivenWay() })),
+    join: access.join.handler(({ input }) =>
+      options.access.join(input.code, { hasGivenWay: input.evenIfSelling || hasGivenWay() }),
+    ),
     forget: access.forget.handler(async () => {
       await options.access.forget()
       return {}

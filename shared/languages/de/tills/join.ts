@@ -6,6 +6,9 @@ export const joinText: Catalogue['joinText'] = {
   code: 'Einladungscode',
   hint: 'Ein Admin erstellt ihn unter Cluster → Kassen, an einem Computer mit den Daten.',
   submit: 'Beitreten',
+  restoredElsewhere:
+    'Wurde das Haus auf einem anderen Computer eingespielt, treten Sie trotzdem bei. Diese Kasse startet neu und verlässt ihren alten Cluster.',
+  joinAnyway: 'Trotzdem beitreten',
   joined: 'Diese Kasse ist beigetreten.',
   restart: 'Starten Sie sie neu, um mit den anderen zu verkaufen.',
   starting: 'Sie startet neu und verkauft dann mit den anderen.',

@@ -5,6 +5,9 @@ export const joinText = {
   code: 'Invitation code',
   hint: 'An admin can create one under Cluster → Tills and updates on a computer that stores the venue’s data.',
   submit: 'Join',
+  restoredElsewhere:
+    'If the venue has been restored on another computer, join it anyway. This till will restart and leave its old cluster.',
+  joinAnyway: 'Join anyway',
   joined: 'This till has joined.',
   restart: 'Restart it to start selling.',
   starting: 'It is restarting and will then be ready to sell.',

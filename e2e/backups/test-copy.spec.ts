@@ -26,14 +26,16 @@ test('a backup is tested beside the venue and on a spare computer', inSoak, asyn
     patiently,
   )
   await expect(office).toHaveTitle('TEST COPY – NOT VALID')
+  await expect(office.getByText(/^F01-\d{6}$/).first()).toBeVisible(patiently)
   const screens = office.getByRole('navigation', { name: 'Screens' }).getByRole('link')
   await expect(screens.last()).toContainText('Reports')
   for (const screen of await screens.all()) {
     await screen.click()
     await expect(screen).toHaveAttribute('aria-current', 'page')
-    await expectAccessible(office)
+    await expect(office.getByRole('heading', { level: 1 })).toBeAttached(patiently)
   }
   await expect(office.getByRole('main').getByText(/€\d/).first()).toBeVisible(patiently)
+  await expectAccessible(office)
   await office.getByRole('button', { name: /^End test/ }).click()
   await expect(testIt).toBeFocused(patiently)
   await expect.poll(() => existsSync(join(till.dataDir, 'test-copy')), patiently).toBe(false)

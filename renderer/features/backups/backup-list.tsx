@@ -40,6 +40,7 @@ export function BackupList({ folder, backups, ownerId, task, onRestore }: Backup
           {
             id: 'by',
             title: text.by,
+            isSpare: true,
             cell: backup =>
               isOfAnotherVenue(backup, ownerId)
                 ? text.till(backup.terminalId, true)

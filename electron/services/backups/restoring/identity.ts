@@ -150,6 +150,8 @@ export async function chooseOwnDir(
   return join(dataDir, chosen)
 }
 
+export { isAnotherVenue, readVenueMarks }
+
 export const marksIn = ({ state }: Replica) => ({
   houseId: restoreEpochIn(state)?.houseId,
   tills: [...state.terminals.values()],

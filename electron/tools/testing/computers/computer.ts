@@ -26,6 +26,7 @@ export class Computer {
   readonly sold: string[] = []
   /** The installed release. */
   script = inBuild('main', 'command.js')
+  discovery: 'on' | 'off' = 'on'
   #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
 
   constructor(
@@ -42,7 +43,7 @@ export class Computer {
 
   #run(...words: string[]) {
     const named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', this.name]
-    const env = { ...process.env, TICKETCD_DISCOVERY: 'on' }
+    const env = { ...process.env, TICKETCD_DISCOVERY: this.discovery }
     return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words], { env })
   }
 

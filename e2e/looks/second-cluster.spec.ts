@@ -4,9 +4,9 @@ import { test } from './gallery'
 test('choosing a cluster says which computers will stop, and is sent only once it is confirmed', async ({
   gallery: { page, open },
 }) => {
-  await open('second-cluster/counter', 'en', 'A second cluster of this venue is running on T01 (office-pc)')
+  await open('second-cluster/counter', 'en', 'This venue is also running separately on T01 (office-pc)')
   await expect(page.getByRole('button', { name: /^Sales status: Tell an admin/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Choose a cluster…' }).click()
+  await page.getByRole('button', { name: 'Choose which to keep…' }).click()
   await page.getByRole('radio', { name: 'Keep this cluster' }).check()
   await expect(page.getByText('T01 (office-pc) and T03 (foyer-pc) will stop selling')).toBeVisible()
   await page.getByLabel('Admin’s username').fill('aoife')

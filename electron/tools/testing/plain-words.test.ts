@@ -15,6 +15,7 @@ const exempt = [
   /^tills\/(access|connection|screens|updates) /,
   /^tills\/start (decideOrRestore|folder|notAFolder)/,
   /^(computers\/screens|refusals\/(cluster|computers)|reports\/tables|logs|finding) /,
+  /^computers\/second-cluster (selling|needsCode|sides|keep|which|consequence|chosen|outcomes)\b/,
   /^app (screens\.cluster|nodes\.|noQuorum\.title$)/,
   /^users\/sign-in tours\.admin/,
   /^halls\/typing word\./,

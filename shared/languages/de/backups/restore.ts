@@ -30,8 +30,8 @@ export const restoreText: Catalogue['restoreText'] = {
       'Sie brauchen ein Admin-Passwort des anderen Hauses, auch für den Weg zurück. Spielen Sie dafür die neueste Sicherung dieses Hauses ein.',
     running: computers => `Dieses Haus läuft noch auf ${listOf(computers)}`,
     runningMore:
-      'Das Einspielen würde hier einen zweiten Cluster starten, der dieselben Plätze verkaufen kann. Zum gefahrlosen Ausprobieren gibt es „Diese Sicherung testen“. Wollen Sie jene Computer ersetzen, schalten Sie sie aus, und wählen Sie die Sicherung erneut.',
-    evenIfRunning: 'Trotzdem einspielen. Die Administration muss danach wählen, welcher Cluster bleibt.',
+      'Nach dem Einspielen liefe das Haus doppelt, und beide Seiten könnten dieselben Plätze verkaufen. Zum gefahrlosen Ausprobieren gibt es „Diese Sicherung testen“. Wollen Sie jene Computer ersetzen, schalten Sie sie aus, und wählen Sie die Sicherung erneut.',
+    evenIfRunning: 'Trotzdem einspielen. Die Administration muss danach wählen, welche Seite bleibt.',
     faulty: errors => `Die Prüfung hat in dieser Sicherung ${count(errors)} Fehler gefunden`,
     faultyMore: 'Wählen Sie möglichst eine frühere.',
     newer: taken => `In diesem Ordner liegt eine neuere Sicherung: ${taken}`,

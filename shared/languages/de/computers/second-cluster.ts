@@ -3,15 +3,15 @@ import { listOf } from '../format'
 
 export const secondClusterText: Catalogue['secondClusterText'] = {
   runningOn: computers =>
-    `Ein zweiter Cluster dieses Hauses läuft${computers.length > 0 ? ` auf ${listOf(computers)}` : ''}`,
+    `Dieses Haus läuft getrennt auch auf ${computers.length > 0 ? listOf(computers) : 'einem anderen Computer'}`,
   advice: {
     bothSell: 'Rufen Sie sofort die Administration, denn jeder Platz kann hier und dort verkauft werden.',
     otherWaits:
-      'Er verkauft nicht: Machen Sie wie gewohnt weiter, und sagen Sie der Administration Bescheid.',
-    held: 'Rufen Sie die Administration, denn diese Kasse verkauft erst, wenn ein Cluster gewählt ist.',
-    kept: 'Verkaufen Sie hier weiter, während seine Kassen wieder beitreten.',
+      'Dort wird nicht verkauft. Machen Sie wie gewohnt weiter, und sagen Sie der Administration Bescheid.',
+    held: 'Rufen Sie die Administration, denn diese Kasse verkauft erst, wenn entschieden ist, welcher Computer weitermacht.',
+    kept: 'Verkaufen Sie hier weiter, während die anderen Kassen wieder beitreten.',
   },
-  open: 'Cluster wählen…',
+  open: 'Entscheiden…',
   back: 'Zurück',
   selling: {
     title: 'Wählen Sie, welcher Cluster bleibt',
@@ -20,12 +20,12 @@ export const secondClusterText: Catalogue['secondClusterText'] = {
   held: {
     title: 'Dieses Haus läuft schon auf einem anderen Computer',
     about:
-      'Damit kein Platz doppelt verkauft wird, startet diese Kasse erst, wenn die Administration einen Cluster gewählt hat oder der andere ausgeschaltet ist.',
+      'Damit kein Platz doppelt verkauft wird, startet diese Kasse erst, wenn die Administration entschieden hat oder der andere Computer ausgeschaltet ist.',
   },
   rejoining: {
-    title: 'Diese Kasse tritt dem anderen Cluster bei',
+    title: 'Diese Kasse tritt dem Haus wieder bei',
     about:
-      'Die Administration hat den anderen Cluster gewählt. Lassen Sie diesen Computer an: Die Kasse startet neu und bringt ihre Verkäufe mit.',
+      'Die Administration hat sich für die Daten des anderen Computers entschieden. Lassen Sie diesen Computer an: Die Kasse startet neu und bringt ihre Verkäufe mit.',
   },
   needsCode:
     'Diese Kasse konnte nicht von selbst beitreten. Erstellen Sie im anderen Cluster einen Einladungscode, und geben Sie ihn hier ein.',

@@ -33,8 +33,8 @@ export const restoreText = {
       'You will need an admin password for the other venue, even to switch back. To switch back, restore this venue’s latest backup.',
     running: (computers: string[]) => `This venue is still running on ${listOf(computers)}`,
     runningMore:
-      'Restoring here would start a second cluster, which could sell the same seats. To try out the backup safely, use “Test this backup”. To replace those computers, switch them off and choose the backup again.',
-    evenIfRunning: 'Restore anyway. An admin will then have to choose which cluster to keep.',
+      'Restoring here would run the venue twice, and both could sell the same seats. To try out the backup safely, use “Test this backup”. To replace those computers, switch them off and choose the backup again.',
+    evenIfRunning: 'Restore anyway. An admin will then have to choose which one to keep.',
     faulty: (errors: number) => `The check found ${counted(errors, 'error')} in this backup`,
     faultyMore: 'Choose an earlier one if you can.',
     newer: (taken: string) => `This folder has a newer backup: ${taken}`,

@@ -3,14 +3,14 @@ import { listOf } from '../format'
 /** The warning about a second cluster of the venue, and the choice between the two. */
 export const secondClusterText = {
   runningOn: (computers: readonly string[]) =>
-    `A second cluster of this venue is running${computers.length > 0 ? ` on ${listOf(computers)}` : ''}`,
+    `This venue is also running separately on ${computers.length > 0 ? listOf(computers) : 'another computer'}`,
   advice: {
     bothSell: 'Call an admin now, because any seat that you sell here could also be sold there.',
     otherWaits: 'It is not selling, so carry on as usual and tell an admin.',
-    held: 'Call an admin, because this till cannot sell until one cluster has been chosen.',
+    held: 'Call an admin, because this till cannot sell until they have chosen which one to keep.',
     kept: 'Carry on selling here while its tills rejoin.',
   },
-  open: 'Choose a cluster…',
+  open: 'Choose which to keep…',
   back: 'Back',
   selling: {
     title: 'Choose which cluster to keep',
@@ -19,12 +19,12 @@ export const secondClusterText = {
   held: {
     title: 'This venue is already running on another computer',
     about:
-      'To avoid selling seats twice, this till will not start until an admin chooses which cluster to keep, or the other one is switched off.',
+      'To avoid selling seats twice, this till will not start until an admin chooses which one to keep, or the other computer is switched off.',
   },
   rejoining: {
-    title: 'This till is joining the other cluster',
+    title: 'This till is rejoining the venue',
     about:
-      'An admin chose to keep the other cluster. Leave this computer on. It will restart and bring its sales with it.',
+      'An admin chose to keep the other computer’s data. Leave this computer on. The till will restart and bring its sales with it.',
   },
   needsCode:
     'This till could not rejoin automatically. Create a code on the other cluster under Cluster → Tills and updates, and enter it here.',

@@ -7,7 +7,7 @@ export const joinText: Catalogue['joinText'] = {
   hint: 'Ein Admin erstellt ihn unter Cluster → Kassen, an einem Computer mit den Daten.',
   submit: 'Beitreten',
   restoredElsewhere:
-    'Wurde das Haus auf einem anderen Computer eingespielt, treten Sie trotzdem bei. Diese Kasse startet neu und verlässt ihren alten Cluster.',
+    'Wurde das Haus auf einem anderen Computer eingespielt, treten Sie trotzdem bei. Diese Kasse startet neu und bringt ihre Verkäufe mit.',
   joinAnyway: 'Trotzdem beitreten',
   joined: 'Diese Kasse ist beigetreten.',
   restart: 'Starten Sie sie neu, um mit den anderen zu verkaufen.',

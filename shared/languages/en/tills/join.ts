@@ -6,7 +6,7 @@ export const joinText = {
   hint: 'An admin can create one under Cluster → Tills and updates on a computer that stores the venue’s data.',
   submit: 'Join',
   restoredElsewhere:
-    'If the venue has been restored on another computer, join it anyway. This till will restart and leave its old cluster.',
+    'If the venue has been restored on another computer, join it anyway. This till will restart and bring its sales with it.',
   joinAnyway: 'Join anyway',
   joined: 'This till has joined.',
   restart: 'Restart it to start selling.',

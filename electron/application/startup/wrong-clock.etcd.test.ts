@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { beforeEach, expect, it, onTestFinished } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -19,11 +19,16 @@ const admin = { username: 'ines', name: 'Ines Calder', password: 'a long enough 
 const venue = venueForEachTest()
 let folder: string
 let isSetUp: boolean
+const stops: (() => Promise<void>)[] = []
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wrong-clock-'))
   isSetUp = false
-  return () => rm(folder, { recursive: true, force: true })
+})
+
+afterEach(async () => {
+  for (const stop of stops.splice(0)) await stop()
+  await rm(folder, { recursive: true, force: true })
 })
 
 /**
@@ -48,7 +53,7 @@ async function startComputer(name: string, fastMs = 0) {
     clock,
   })
   const stop = async () => void (await app[Symbol.asyncDispose]())
-  onTestFinished(stop)
+  stops.push(stop)
   const page = app.page()
   if (isSetUp) await page.session.signIn({ username: admin.username, password: admin.password })
   else await page.session.setUp({ ...admin, operationId: newId() })

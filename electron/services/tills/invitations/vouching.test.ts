@@ -23,3 +23,9 @@ it('issues certificates valid for a year, and renews them monthly', async () => 
   expect(vouch.isDue({ ...till, isToRenew: true }, shown)).toBe(true)
   expect(vouch.isDue({ ...till, fingerprints: [shown, 'a newer one'] }, shown)).toBe(true)
 })
+
+it('issues a certificate that tills accept today, even if the clock is five years fast', async () => {
+  const record = { authority: await inDays(0).newAuthority(), ports: [1, 2], tills: [] }
+  const { certificate } = await inDays(1_826).forComputer(record, '10.0.0.1')
+  expect(Date.parse(new X509Certificate(certificate).validFrom)).toBeLessThan(Date.now())
+})

@@ -8,8 +8,8 @@ const lifelongMs = 20 * 365 * dayMs
 /** Certificates are renewed monthly, so a till can stay off for eleven months: longer than any summer break. */
 const tillValidMs = 365 * dayMs
 const renewedAfterMs = 30 * dayMs
-/** A clock on another computer may be behind. */
-const behindMs = dayMs
+/** If the start depended on the clock, a fast clock here or a slow one elsewhere would lock the tills out. */
+const from = new Date(0)
 
 /** Loaded on demand: its library is large, and most starts issue no certificate. */
 const certificates = () => import('../../../cluster/etcd/certificates')
@@ -18,10 +18,7 @@ export type Vouching = ReturnType<typeof vouching>
 
 /** Issues all certificates for invitations, and sets their lifetimes. */
 export function vouching(clock: Clock) {
-  const validFor = (ms: number) => ({
-    from: new Date(clock.now() - behindMs),
-    until: new Date(clock.now() + ms),
-  })
+  const validFor = (ms: number) => ({ from, until: new Date(clock.now() + ms) })
   return {
     newAuthority: async (): Promise<KeyPair> =>
       (await certificates()).makeAuthority('TickETCD Box Office', validFor(lifelongMs)),

@@ -37,11 +37,14 @@ export interface TerminalOptions extends AppOptions {
   startAgain?(): void
 }
 
-/** Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica. */
+/**
+ * Connects to the cluster, waiting for it if necessary, enrols this terminal and loads the replica.
+ * @returns the terminal, and `ungated` for reads that must not wait for a recovery
+ */
 export async function joinCluster(
   options: TerminalOptions,
   running: Running,
-): Promise<Terminal & { recovery: Recovery }> {
+): Promise<Terminal & { recovery: Recovery; ungated: Pick<Connection, 'range'> }> {
   const { cluster, access, clock, status, log, signal } = options
   const patience = patient(options)
   const { nodeAgent } = cluster
@@ -137,6 +140,7 @@ export async function joinCluster(
     signal,
     patience,
     recovery,
+    ungated: connection,
   }
 }
 

@@ -5,9 +5,12 @@ import { watchHealth } from '../../cluster/etcd/health'
 import type { OpenSites } from '../../services/api'
 import type { Site } from '../../services/api/server'
 import type { Recovery } from '../../services/backups'
-import { type SecondClusterWatch, watchForSecondCluster } from '../../services/computers/second-cluster'
+import {
+  type SecondClusterWatch,
+  type WatchingTerminal,
+  watchForSecondCluster,
+} from '../../services/computers/second-cluster'
 import type { InvitationService } from '../../services/tills'
-import type { Terminal } from '../../terminal/capability'
 import type { Computer } from '../../terminal/computer'
 import type { Neighbours } from '../../terminal/discovery/neighbours'
 import { watchDisk } from '../../terminal/own-disk'
@@ -34,10 +37,10 @@ interface CounterOptions extends Omit<TerminalOptions, 'startAgain'>, Restarts {
 export async function startTerminal(options: CounterOptions, running: Running): Promise<Services> {
   const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options
   const home = options.cluster
-  const terminal = await joinCluster(options, running)
+  const { ungated, ...terminal } = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
   let invitations: InvitationService | undefined
-  await untilFreeToSell(terminal, options, () => invitations)
+  await untilFreeToSell({ ...terminal, ungated }, options, () => invitations)
   const health = running.add(
     watchHealth({ connection, nameOf: home.nameOf, computers: () => home.nodeAgent?.state().names }),
   )
@@ -88,7 +91,7 @@ export async function startTerminal(options: CounterOptions, running: Running): 
 
 /** Starts watching for a second cluster of the venue, and waits while one keeps this till from selling. */
 async function untilFreeToSell(
-  terminal: Terminal,
+  terminal: WatchingTerminal,
   { discovery, cluster: home, status, access, startAsSaved }: CounterOptions,
   invitations: () => InvitationService | undefined,
 ): Promise<void> {

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os'
 import type { KeptCluster } from '#shared/computers/second-cluster'
 import { backgroundJob } from '../../../cluster/background-job'
+import type { Connection } from '../../../cluster/etcd/model'
 import { refused } from '../../../cluster/node-agent'
 import { restoreEpochKey } from '../../../data/keyspace'
 import { restoreEpochIn, toldState } from '../../../data/replica'
@@ -34,6 +35,9 @@ export interface SecondClusterWatch {
   close(): void
 }
 
+/** A cluster must keep responding while it recovers one till's changes, or the other tills would think that it had gone. */
+export type WatchingTerminal = Terminal & { ungated: Pick<Connection, 'range'> }
+
 const lookEveryMs = 500
 /** How long a confirmation that the cluster works is reused. */
 const confirmedMs = 1_000
@@ -41,10 +45,10 @@ const confirmedMs = 1_000
 const rejoinsWithinMs = 30_000
 
 export function watchForSecondCluster(
-  terminal: Terminal,
+  terminal: WatchingTerminal,
   options: Moving & { neighbours: Neighbours; home: Home; status: StatusBoard },
 ): SecondClusterWatch {
-  const { connection, replica, terminalId, log, signal } = terminal
+  const { ungated, replica, terminalId, log, signal } = terminal
   const { neighbours, home, status } = options
   const keys = openKeys(terminal)
   const isStarting = toldState(true)
@@ -71,7 +75,7 @@ export function watchForSecondCluster(
   /** Reads the cluster's identity through a quorum. A till that has missed a restore must not pass for a second cluster. */
   function works(): Promise<boolean> {
     if (confirmed && performance.now() - confirmed.at < confirmedMs) return confirmed.works
-    const read = connection.range(restoreEpochKey, `${restoreEpochKey}\0`).then(({ clusterId }) => {
+    const read = ungated.range(restoreEpochKey, `${restoreEpochKey}\0`).then(({ clusterId }) => {
       if (clusterId !== cluster) neighbours.forget()
       cluster = clusterId
       return true

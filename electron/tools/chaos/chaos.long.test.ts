@@ -62,9 +62,13 @@ describe('a chaos test', () => {
   // These tests are slow, so they run only in the soak. They are in this file because chaos tests must not run in
   // parallel with anything else.
   if (soaking)
-    it.each(Object.keys(mutants))('catches an engine with %s', { timeout: 3 * shortMs }, async mutant => {
-      expect(await hunt(mutant, seed)).toMatchObject({ caught: true })
-    })
+    it.each(Object.keys(mutants).filter(name => !mutants[name]?.disaster))(
+      'catches an engine with %s',
+      { timeout: 3 * shortMs },
+      async mutant => {
+        expect(await hunt(mutant, seed)).toMatchObject({ caught: true })
+      },
+    )
 })
 
 describe('cli campaign', () => {

@@ -1,7 +1,7 @@
 import { runChaosTest } from './chaos'
+import { runDisaster } from './disasters/run'
 import { mutants } from './mutants'
 import type { ChaosOptions } from './options'
-import type { ChaosResult } from './result'
 
 /** The default chaos test settings for a mutant, just large enough to expose it. */
 const hunting = {
@@ -34,6 +34,12 @@ export interface Hunt {
   rules: Record<string, number>
 }
 
+/** One run under the conditions that expose this mutant, with the correct engine unless `options` names a mutant. */
+function runFor(name: string, options: Pick<ChaosOptions, 'seed'> & Partial<ChaosOptions>) {
+  const { disaster, hunting: own } = mutants[name] ?? {}
+  return disaster ? runDisaster(disaster.name, options) : runChaosTest({ ...hunting, ...own, ...options })
+}
+
 /** Runs the chaos test with a mutant until it is caught, at most `tries` times. */
 export async function hunt(
   mutant: string,
@@ -42,13 +48,7 @@ export async function hunt(
 ): Promise<Hunt> {
   const began = performance.now()
   for (let runs = 1; ; runs++) {
-    const result = await runChaosTest({
-      ...hunting,
-      ...mutants[mutant]?.hunting,
-      ...options,
-      mutant,
-      seed: seed + runs - 1,
-    })
+    const result = await runFor(mutant, { ...options, mutant, seed: seed + runs - 1 })
     const caught = result.violations.length > 0
     if (!caught && runs < tries) continue
     const seconds = Math.round((performance.now() - began) / 1_000)
@@ -74,10 +74,10 @@ export async function huntEach(
   const { signal, onHunt, onControl } = options
   const hunts: Hunt[] = []
   const controls: Control[] = []
-  const schedules = new Set(hunted.map(name => mutants[name]?.hunting))
-  for (const schedule of schedules) {
-    const names = hunted.filter(name => mutants[name]?.hunting === schedule)
-    const result = await runChaosTest({ ...hunting, ...schedule, seed, signal })
+  const scheduleOf = (name: string) => mutants[name]?.disaster?.name ?? mutants[name]?.hunting
+  for (const schedule of new Set(hunted.map(scheduleOf))) {
+    const names = hunted.filter(name => scheduleOf(name) === schedule)
+    const result = await runFor(names[0] ?? '', { seed, signal })
     const { violations, seconds } = result
     const control = { mutants: names, kept: violations.length === 0, seconds, rules: rulesOf(result) }
     controls.push(control)
@@ -91,7 +91,7 @@ export async function huntEach(
   return { hunts, controls }
 }
 
-function rulesOf({ violations }: ChaosResult): Record<string, number> {
+function rulesOf({ violations }: { violations: readonly { rule: string }[] }): Record<string, number> {
   const rules: Record<string, number> = {}
   for (const { rule } of violations) rules[rule] = (rules[rule] ?? 0) + 1
   return rules

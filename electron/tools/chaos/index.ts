@@ -2,6 +2,8 @@ import { type CliCommand, CommandFailure, type Invocation } from '../../hosts/cl
 import { countOf } from '../bench/flags'
 import { mayMakeNetworks } from '../testing/computers/network'
 import { runChaosTest } from './chaos'
+import { type DisasterName, disasters } from './disasters'
+import { runDisaster } from './disasters/run'
 import { runFull } from './full'
 import { controlRow, huntEach, huntRow } from './hunt'
 import { mutants } from './mutants'
@@ -12,7 +14,7 @@ import { reportLines } from './report'
 /** `cli campaign`: makes sales while injecting faults, then checks the history. */
 export const chaosCommand: CliCommand = {
   usage:
-    '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers] [--mutant NAME] [--full]',
+    '[--orders N] [--nodes 3|5] [--terminals N] [--seed N] [--beside COMMIT | --restore | --computers | --disaster NAME] [--mutant NAME] [--full]',
   help: `Terminals, each a process of its own, sell at random on real etcd nodes through a network that loses, cuts and
 delays, while nodes and terminals are killed and frozen, the store is compacted, filled and taken apart. An observer
 reads every revision; what was told is checked against it, and against the audit at the end. It uses clusters of its own.
@@ -26,6 +28,8 @@ reads every revision; what was told is checked against it, and against the audit
                    erase customers
   --computers      runs the built application on three computers instead, which are network namespaces (root on Linux),
                    and lets them and their cables fail; --purchases N fills the venue first
+  --disaster NAME  plays a disaster on such computers instead, or \`all\` in turn:
+                   ${Object.keys(disasters).join(', ')}
   --mutant NAME    lets a wrong engine loose until it is caught, after the right one under the same faults;
                    \`list\` names them, \`all\` takes each in turn
   --full           20 seeds from --seed on (1), each on 3 and on 5 nodes: 40 runs of 250 orders by 8 terminals, 10,000
@@ -42,6 +46,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
     mutant: { type: 'string' },
     restore: { type: 'boolean' },
     computers: { type: 'boolean' },
+    disaster: { type: 'string' },
     purchases: { type: 'string' },
     full: { type: 'boolean' },
   },
@@ -52,6 +57,7 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
       throw new CommandFailure(`campaign takes flags only, not "${positionals[0]}".`, 2)
     if (values.restore && (values.beside || values.mutant || values.full))
       throw new CommandFailure('--restore does not go with --beside, --mutant or --full.', 2)
+    if (values.disaster !== undefined) return playDisasters(invocation)
     if (values.computers) return onComputers(invocation)
     if (values.purchases) throw new CommandFailure('--purchases can only be used with --computers.', 2)
     const mutant = mutantOf(values.mutant)
@@ -84,10 +90,45 @@ With --json the last line is {"orders","faults","ambiguous","oversold","lost","d
   },
 }
 
+function expectNetworks(what: string): void {
+  if (!mayMakeNetworks()) throw new CommandFailure(`${what} needs root on Linux, and the program ip.`)
+}
+
+async function playDisasters({ values, flags, io, signal }: Invocation): Promise<number> {
+  const other = Object.keys(chaosCommand.options).find(
+    name => values[name] && !['disaster', 'seed'].includes(name),
+  )
+  if (other) throw new CommandFailure(`--disaster cannot be used with --${other}.`, 2)
+  const all = Object.keys(disasters) as DisasterName[]
+  const names = all.filter(name => values.disaster === name || values.disaster === 'all')
+  if (names.length === 0) throw new CommandFailure(`--disaster must be all, or one of ${all.join(', ')}.`, 2)
+  expectNetworks('--disaster')
+  const seed = countOf(values, 'seed', Math.floor(Math.random() * 1_000_000), 0)
+  const say = flags.json ? io.err : io.out
+  const results = []
+  for (const name of names) {
+    const result = await runDisaster(name, { seed, signal, onProgress: sentence => io.err(sentence) })
+    const {
+      orders,
+      conflicts,
+      seconds,
+      violations: [broken],
+    } = result
+    const outcome = broken
+      ? `${broken.rule}: ${broken.about}`
+      : `${orders} orders, ${conflicts} in conflict, none lost or duplicated.`
+    say(`${name}, seed ${seed}, ${seconds} s: ${outcome}`)
+    results.push(result)
+  }
+  const ok = results.every(({ violations }) => violations.length === 0)
+  if (flags.json) io.out(JSON.stringify({ disasters: results, ok }))
+  return ok ? 0 : 1
+}
+
 async function onComputers({ values, flags, io, signal }: Invocation): Promise<number> {
   const other = ['nodes', 'terminals', 'beside', 'mutant', 'restore', 'full'].find(name => values[name])
   if (other) throw new CommandFailure(`--computers does not go with --${other}.`, 2)
-  if (!mayMakeNetworks()) throw new CommandFailure('--computers needs root on Linux, and the program ip.')
+  expectNetworks('--computers')
   const { runOnComputers } = await import('./computers')
   const result = await runOnComputers({
     seed: countOf(values, 'seed', Math.floor(Math.random() * 1_000_000), 0),
@@ -111,9 +152,13 @@ async function onComputers({ values, flags, io, signal }: Invocation): Promise<n
 }
 
 async function huntMutants(
-  names: readonly string[],
+  wanted: readonly string[],
   { values, flags, io, signal }: Invocation,
 ): Promise<number> {
+  const names = mayMakeNetworks() ? wanted : wanted.filter(name => !mutants[name]?.disaster)
+  if (names.length === 0) expectNetworks('This mutant')
+  if (names.length < wanted.length)
+    io.err('Skipping the mutants that need a disaster, and therefore root on Linux.')
   io.out('| mutant | caught in | by | s |')
   io.out('|---|---|---|---|')
   const { hunts, controls } = await huntEach(names, countOf(values, 'seed', 1, 0), {

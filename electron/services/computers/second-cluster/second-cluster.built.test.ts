@@ -11,12 +11,6 @@ import { soaking } from '../../../tools/testing/seed'
 
 const patiently = { timeout: 120_000 }
 
-async function backUp(site: Site, at: Computer): Promise<string> {
-  const file = join(site.folder, 'backup.db')
-  await at.command('backup', file)
-  return file
-}
-
 /** Restores with the cable unplugged, so that the restore does not hear the venue. */
 async function restoreOn(computer: Computer, backup: string): Promise<Computer> {
   computer.plug.cut()
@@ -33,7 +27,7 @@ describe.skipIf(!mayMakeNetworks())(
     it('holds an old computer that returns after a restore, until an admin chooses and its sales come back', async () => {
       using site = new Site()
       const office = await openVenueAt(site.add('office'))
-      const backup = await backUp(site, office)
+      const backup = await site.backUp(office)
       await office.sell(1)
       await office.shutDown()
       const spare = await restoreOn(site.add('spare'), backup)
@@ -81,7 +75,7 @@ describe.skipIf(!mayMakeNetworks())(
       async () => {
         using site = new Site()
         const office = await openVenueAt(site.add('office'))
-        const spare = await restoreOn(site.add('spare'), await backUp(site, office))
+        const spare = await restoreOn(site.add('spare'), await site.backUp(office))
         office.plug.cut()
         await spare.switchOn('--nodes', '1')
         await spare.sell(1)
@@ -105,7 +99,7 @@ describe.skipIf(!mayMakeNetworks())(
       using site = new Site()
       const [office] = await Promise.all([openVenueAt(site.add('office')), openVenueAt(site.add('stranger'))])
       const foyer = await site.join('foyer', office)
-      const [backup, id] = [await backUp(site, office), await foyer.id()]
+      const [backup, id] = [await site.backUp(office), await foyer.id()]
       await foyer.shutDown()
       await office.asAdmin(page => page.computers.replace({ id }))
       await rm(join(foyer.dataDir, 'access.json'))

@@ -1,13 +1,13 @@
 import { stat } from 'node:fs/promises'
 import { loadavg } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
 import { nodeDataPath } from '../../../cluster/etcd/local/node-arguments'
 import { type Random, seededRandom } from '../../../services/demo/venue/random'
 import { ensureBuilt } from '../../testing/built'
 import type { Computer } from '../../testing/computers/computer'
 import { lackedAt, openVenueAt, Site, untilThree } from '../../testing/computers/site'
 import { until } from '../../testing/computers/until'
+import { keepSelling } from './cashier'
 import { type ComputerFaultContext, faults } from './faults'
 
 interface ComputerChaosOptions {
@@ -19,8 +19,6 @@ interface ComputerChaosOptions {
   signal?: AbortSignal
   onProgress(sentence: string): void
 }
-
-const betweenSalesMs = 100
 
 /** Builds a three-computer venue while sales continue, then injects failures into whole computers and their connections. */
 export async function runOnComputers({ seed, orders, purchases, signal, onProgress }: ComputerChaosOptions) {
@@ -88,14 +86,6 @@ export async function runOnComputers({ seed, orders, purchases, signal, onProgre
     megabytes,
     ok: lost === 0 && duplicated === 0,
   }
-}
-
-/** @returns a function that finishes the sale still in flight at the end, so that no outcome stays unknown */
-async function keepSelling(computer: Computer, over: AbortSignal) {
-  let trySale = computer.beginSale()
-  for (; !over.aborted; await pause(betweenSalesMs))
-    if (await trySale().catch(() => false)) trySale = computer.beginSale()
-  return () => until(`${computer.name} finishes its sale`, trySale)
 }
 
 function calmStage(all: Computer[], random: Random): Promise<ComputerFaultContext> {

@@ -1,5 +1,7 @@
 import { join } from 'node:path'
-import { normalizePath, type Plugin } from 'vite'
+import { resolveConfig } from 'electron-vite'
+import { build, mergeConfig, normalizePath, type Plugin } from 'vite'
+import { inBuild } from '../../testing/built'
 import { mutants } from './index'
 
 export const edits = Object.entries(mutants).flatMap(([name, { edit }]) =>
@@ -18,4 +20,16 @@ export const withEdits: Plugin = {
           text.replace(right, `(process.env.CAMPAIGN_MUTANT === '${name}' ? ${wrong} : ${right})`),
         source,
       ),
+}
+
+let built: Promise<string> | undefined
+
+/** Builds the application's scripts with all mutants, beside the real ones. @returns the path of its command */
+export function builtWithEdits(): Promise<string> {
+  built ??= resolveConfig({ root: inBuild('..'), logLevel: 'error' }, 'build', 'production')
+    .then(({ config }) =>
+      build(mergeConfig(config?.main ?? {}, { plugins: [withEdits], build: { outDir: inBuild('mutants') } })),
+    )
+    .then(() => inBuild('mutants', 'command.js'))
+  return built
 }

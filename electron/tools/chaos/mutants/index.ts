@@ -1,5 +1,6 @@
 import { cardMutants } from './cards'
 import { codeAndClockMutants } from './codes-and-clocks'
+import { disasterMutants } from './disasters'
 import { doorMutants } from './door'
 import { drawerMutants } from './drawers'
 import { messageMutants } from './messages'
@@ -24,4 +25,5 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...drawerMutants,
   ...startMutants,
   ...recoveryMutants,
+  ...disasterMutants,
 }

@@ -1,5 +1,6 @@
 import type { Connection } from '../../../cluster/etcd/model'
 import type { StartRule } from '../cluster/start-rule'
+import type { DisasterName } from '../disasters'
 import type { Hunting } from './hunting'
 
 /** The terminal state that is available to a mutant. */
@@ -14,6 +15,8 @@ export interface Mutant {
   breaks: string
   /** The options most likely to expose the mutant. The defaults apply if omitted. */
   hunting?: Hunting
+  /** The disaster that exposes the mutant instead, and the rule that it reports. Such a mutant needs an `edit`. */
+  disaster?: { name: DisasterName; rule: string }
   wrap?(connection: Connection, life: MutantContext): Connection
   start?: Partial<StartRule>
   /** An expression that occurs exactly once in a file under `electron/`, and its replacement. */

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { renameSync, writeFileSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -27,6 +28,8 @@ export class Computer {
   /** The installed release. */
   script = inBuild('main', 'command.js')
   discovery: 'on' | 'off' = 'on'
+  /** Extra environment variables for the programs that start from now on. */
+  env: Record<string, string> = {}
   #running: { child: ChildProcess; url: string; page?: Promise<TerminalClient> | undefined } | undefined
 
   constructor(
@@ -43,7 +46,7 @@ export class Computer {
 
   #run(...words: string[]) {
     const named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', this.name]
-    const env = { ...process.env, TICKETCD_DISCOVERY: this.discovery }
+    const env = { ...process.env, TICKETCD_DISCOVERY: this.discovery, ...this.env }
     return spawn('ip', ['netns', 'exec', this.plug.name, ...named, process.execPath, ...words], { env })
   }
 
@@ -190,6 +193,18 @@ export class Computer {
 
   async wipeNode(): Promise<void> {
     await rm(await this.inNodeAgentsFolder('etcd'), { recursive: true })
+  }
+
+  /**
+   * Makes the clock this much fast, at once. It affects only programs that started after the first call, and neither etcd
+   * nor the validation of certificates.
+   */
+  setClock(errorMs: number): void {
+    const file = `${this.dataDir}.clock`
+    writeFileSync(`${file}.new`, String(errorMs))
+    renameSync(`${file}.new`, file)
+    const NODE_OPTIONS = `--import=${new URL('clock.mjs', import.meta.url)}`
+    this.env = { ...this.env, NODE_OPTIONS, TICKETCD_TEST_CLOCK: file }
   }
 
   /** Makes a switched-off computer appear to have been off for this long. */

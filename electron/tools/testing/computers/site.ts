@@ -19,8 +19,18 @@ export class Site implements Disposable {
   readonly folder = mkdtempSync(join(tmpdir(), 'box-office-site-'))
   readonly #network = new Network()
 
+  /** @param installed what every computer runs, if not the usual build */
+  constructor(private readonly installed: Partial<Pick<Computer, 'script' | 'env'>> = {}) {}
+
   add(name: string, disk = this.folder): Computer {
-    return new Computer(name, join(disk, name), this.#network.plug())
+    return Object.assign(new Computer(name, join(disk, name), this.#network.plug()), this.installed)
+  }
+
+  /** @returns the path of a new backup, which every computer can read */
+  async backUp(at: Computer): Promise<string> {
+    const file = join(this.folder, 'backup.db')
+    await at.command('backup', file)
+    return file
   }
 
   /** Adds a computer that joins with a code and then makes a sale. */

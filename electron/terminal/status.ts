@@ -214,7 +214,7 @@ export function createStatusBoard(clock: VenueClock): StatusBoard {
           syncedAt: isFresh ? undefined : (status.syncedAt ?? syncedAt),
           unreadable: replica.state.unreadable.size,
           dateDoubt: doubtToShow(
-            { replica, clock },
+            { replica, clock: clock.voted },
             clock.deviations().map(({ aheadMs }) => aheadMs),
           ),
           clockDeviations: clock.deviations(),

@@ -4,12 +4,11 @@ import type { Connection } from '../cluster/etcd/model'
 import { keyspace } from '../data/keyspace'
 import { settingOf } from '../data/replica'
 import type { Clock } from '../platform/clock'
-import { slowestClockMs } from './venue-clock'
+import { longestGapMs, slowestClockMs } from './venue-clock'
 
 const dayMs = 86_400_000
 /** Clocks may differ or be set by this much. It is more than the hour by which people get daylight saving time wrong. */
 export const toleratedMs = 90 * 60_000
-const longestGapMs = 180 * dayMs
 
 export type DateRecord = ReturnType<typeof keyspace.config.date.read>
 

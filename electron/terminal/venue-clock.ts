@@ -7,12 +7,16 @@ import { type ClockReading, type ClockVote, isSameTime, noVote, voteOn } from '.
 const freshMs = 10_000
 /** Every running terminal sends a heartbeat within this time. */
 const heardWithinMs = 3_000
+/** A date that is further than this from the last trusted time is not believed until an admin confirms it. */
+export const longestGapMs = 180 * 86_400_000
 
 /** The clock that every service is given. `now` is the venue's time, even if this computer's clock is wrong. */
 export interface VenueClock extends Clock {
   /** The uncorrected clock, for heartbeats and for checking clocks. */
   readonly computer: Clock
-  /** How far the venue's time is ahead of this computer's clock. It is 0 unless this computer has been outvoted. */
+  /** The time that the computers agree on, however implausible. An admin is asked to confirm this time. */
+  readonly voted: Clock
+  /** How far the venue's time is ahead of this computer's clock. It is 0 unless that clock is known to be wrong. */
   offsetMs(): number
   deviations(): ClockVote['deviations']
   /** Compares the heartbeats for as long as the replica lives. Resolves once the time is settled enough to sell by. */
@@ -27,6 +31,7 @@ export function createVenueClock(computer: Clock): VenueClock {
   const originOf = (clock: Clock) => clock.now() - clock.monotonic()
   let vote = noVote
   let computerOriginMs = originOf(computer)
+  let trusted = { atMs: Number.NaN, readAt: 0 }
 
   /** Everything is measured from the computer's clock, so nothing holds once that clock has been set. */
   function currentVote(): ClockVote {
@@ -53,12 +58,35 @@ export function createVenueClock(computer: Clock): VenueClock {
     if (isFresh) vote = voteOn([...readings.values()], before, passedMs(state) - computer.now() - freshMs)
   }
 
-  const clock: VenueClock = {
-    computer,
+  function readTrusted(state: ReplicaState): void {
+    const atMs = passedMs(state)
+    if (!Object.is(atMs, trusted.atMs)) trusted = { atMs, readAt: computer.monotonic() }
+  }
+
+  const voted: Clock = {
     now: () => computer.now() + currentVote().offsetMs,
     monotonic: () => computer.monotonic(),
     after: (ms, callback) => computer.after(ms, callback),
-    offsetMs: () => currentVote().offsetMs,
+  }
+
+  /**
+   * After a flat battery, time continues from the last trusted time. Anything dated years ago would be erased or expire
+   * as soon as the clock was corrected.
+   */
+  function lostMs(nowMs: number): number {
+    const behindMs = trusted.atMs + computer.monotonic() - trusted.readAt - nowMs
+    return trusted.atMs - nowMs > longestGapMs ? Math.ceil(behindMs / 1_000) * 1_000 : 0
+  }
+
+  const clock: VenueClock = {
+    ...voted,
+    computer,
+    voted,
+    now() {
+      const nowMs = voted.now()
+      return nowMs + lostMs(nowMs)
+    },
+    offsetMs: () => currentVote().offsetMs + lostMs(voted.now()),
     deviations: () => currentVote().deviations,
     follow: (replica, terminalId) =>
       new Promise(resolve => {
@@ -67,7 +95,9 @@ export function createVenueClock(computer: Clock): VenueClock {
           if (unheard.every(([, { clock }]) => isSameTime(Date.parse(clock), computer.now()))) resolve()
         }
         let listedOriginMs = originOf(clock)
+        readTrusted(replica.state)
         replica.onChange(({ presences, anew }) => {
+          readTrusted(replica.state)
           // A snapshot's heartbeats may be old ones from tills that have since stopped.
           if (presences.size === 0 || anew) return
           hear(presences, replica.state, terminalId)

@@ -148,6 +148,26 @@ it('keeps the customers, reservations and gift cards of a single computer until 
   expect(await trail()).toContain('date-confirmed')
 })
 
+it('dates nothing in the past after a flat battery, unless an admin confirms that date', async () => {
+  const before = await startComputer('only')
+  const stoppedAt = before.clock.now()
+  await expect.poll(async () => (await venue.all('config:date')).length).toBe(1)
+  await before.stop()
+
+  const till = await startComputer('only', -fiveYearsMs)
+  await till.expectDoubt('gap')
+  async function daysBehind() {
+    await till.page.customers.create({ username: newId(), name: 'Zoë Quist' })
+    const last = (await venue.all('audit:')).toSorted((a, b) => a.modRevision - b.modRevision).at(-1)
+    return last && Math.abs(Math.round((stoppedAt - Date.parse(keyspace.audit.read(last).at)) / dayMs))
+  }
+  expect(await daysBehind()).toBe(0)
+
+  await till.page.settings.confirmDate({ operationId: newId(), shownAt: (await till.doubt())?.shownAt ?? '' })
+  await till.expectDoubt(undefined)
+  expect(await daysBehind()).toBe(1_826)
+})
+
 it('doubts a jump even after a restart, until the clock is set back, but does not doubt sleep', async () => {
   const first = await startComputer('only')
   await addCustomer(first)

@@ -16,6 +16,7 @@ import { editRecord } from '../../terminal/edit-record'
 import { raiseFor, raiseFormatVersion } from '../../terminal/raise-format-version'
 import { editTill } from '../../terminal/till-record'
 import type { Uses } from '../../terminal/uses'
+import type { VenueClock } from '../../terminal/venue-clock'
 import { confirmDate } from '../../terminal/watch-date'
 import { changeLimits } from './change-limits'
 import { freeToAll, keepingFreeToAll } from './free-to-all'
@@ -45,7 +46,7 @@ const { config, venue: venueKind } = keyspace
 type StoredSelling = ReturnType<typeof config.selling.read>
 type StoredChoice = ReturnType<typeof config.venue.read>
 
-type SettingsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId' | 'clock'>
+type SettingsOptions = Uses<'connection' | 'replica' | 'auditLog' | 'terminalId'> & { clock: VenueClock }
 
 export function createSettings(options: SettingsOptions): SettingsService {
   const { connection, replica, terminalId } = options
@@ -58,7 +59,7 @@ export function createSettings(options: SettingsOptions): SettingsService {
   return {
     raiseFormatVersion: by => raiseFormatVersion(options, by),
     raiseFor: (by, formatVersion) => raiseFor(options, by, formatVersions[formatVersion]),
-    confirmDate: (by, step) => confirmDate(options, by, step),
+    confirmDate: (by, step) => confirmDate({ ...options, clock: options.clock.voted }, by, step),
     setCharges: (by, step) => setCharges(options, by, step),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({

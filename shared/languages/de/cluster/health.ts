@@ -205,7 +205,7 @@ export const healthText: Catalogue['healthText'] = {
   },
   secondCluster: {
     says: 'Ein zweiter Cluster dieses Hauses läuft',
-    next: 'Klicken Sie oben auf „Cluster wählen…“. Der andere beendet den Verkauf und tritt wieder bei.',
+    next: 'Klicken Sie oben auf „Entscheiden…“. Der andere Cluster beendet den Verkauf und tritt wieder bei.',
   },
   notCompared: {
     says: tills => `An ${listOf(tills)} verkaufte Plätze können frei erscheinen`,

@@ -204,7 +204,7 @@ export const healthText = {
   },
   secondCluster: {
     says: 'A second cluster of this venue is running',
-    next: 'Click “Choose a cluster…” above. The one that you do not keep will stop selling and rejoin.',
+    next: 'Click “Choose which to keep…” above. The one that you do not keep will stop selling and rejoin.',
   },
   notCompared: {
     says: (tills: readonly string[]) => `Seats sold at ${listOf(tills)} may appear to be available`,

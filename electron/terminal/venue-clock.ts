@@ -9,6 +9,8 @@ const freshMs = 10_000
 const heardWithinMs = 3_000
 /** A date that is further than this from the last trusted time is not believed until an admin confirms it. */
 export const longestGapMs = 180 * 86_400_000
+/** A date that is further ahead than this is much more likely to be wrong than to follow a closure. */
+const longestClosureMs = 730 * 86_400_000
 
 /** The clock that every service is given. `now` is the venue's time, even if this computer's clock is wrong. */
 export interface VenueClock extends Clock {
@@ -21,6 +23,8 @@ export interface VenueClock extends Clock {
   deviations(): ClockVote['deviations']
   /** Compares the heartbeats for as long as the replica lives. Resolves once the time is settled enough to sell by. */
   follow(replica: Replica, terminalId: string): Promise<void>
+  /** Ignores a forward jump of the computer's clock. @param measure how far it has jumped, or 0 once that is undone or confirmed */
+  discount(measure: () => number): void
 }
 
 /** The last trusted time. Without one, no clock counts as plausible, and each computer keeps its own. */
@@ -32,6 +36,8 @@ export function createVenueClock(computer: Clock): VenueClock {
   let vote = noVote
   let computerOriginMs = originOf(computer)
   let trusted = { atMs: Number.NaN, readAt: 0 }
+  let measureJump = () => 0
+  let jumpMs = 0
 
   /** Everything is measured from the computer's clock, so nothing holds once that clock has been set. */
   function currentVote(): ClockVote {
@@ -39,6 +45,7 @@ export function createVenueClock(computer: Clock): VenueClock {
     if (!isSameTime(originMs, computerOriginMs)) {
       readings.clear()
       vote = noVote
+      jumpMs = measureJump()
     }
     computerOriginMs = originMs
     return vote
@@ -60,7 +67,9 @@ export function createVenueClock(computer: Clock): VenueClock {
 
   function readTrusted(state: ReplicaState): void {
     const atMs = passedMs(state)
-    if (!Object.is(atMs, trusted.atMs)) trusted = { atMs, readAt: computer.monotonic() }
+    if (Object.is(atMs, trusted.atMs)) return
+    trusted = { atMs, readAt: computer.monotonic() }
+    jumpMs = measureJump()
   }
 
   const voted: Clock = {
@@ -70,12 +79,15 @@ export function createVenueClock(computer: Clock): VenueClock {
   }
 
   /**
-   * After a flat battery, time continues from the last trusted time. Anything dated years ago would be erased or expire
-   * as soon as the clock was corrected.
+   * How far the voted time is from the time that continues from before a jump, or from the last trusted time if it is
+   * years away. Sales would otherwise keep the wrong date, and anything dated years ago would soon be erased or expire.
    */
   function lostMs(nowMs: number): number {
-    const behindMs = trusted.atMs + computer.monotonic() - trusted.readAt - nowMs
-    return trusted.atMs - nowMs > longestGapMs ? Math.ceil(behindMs / 1_000) * 1_000 : 0
+    // A jump backwards releases nothing, and is usually someone correcting a clock that started fast.
+    if (jumpMs > 0) return vote.offsetMs === 0 ? -jumpMs : 0
+    const gapMs = nowMs - trusted.atMs
+    if (!(gapMs < -longestGapMs || gapMs > longestClosureMs)) return 0
+    return Math.ceil((computer.monotonic() - trusted.readAt - gapMs) / 1_000) * 1_000
   }
 
   const clock: VenueClock = {
@@ -88,6 +100,10 @@ export function createVenueClock(computer: Clock): VenueClock {
     },
     offsetMs: () => currentVote().offsetMs + lostMs(voted.now()),
     deviations: () => currentVote().deviations,
+    discount(measure) {
+      measureJump = measure
+      jumpMs = measure()
+    },
     follow: (replica, terminalId) =>
       new Promise(resolve => {
         const settleIfHeard = () => {
@@ -101,6 +117,7 @@ export function createVenueClock(computer: Clock): VenueClock {
           // A snapshot's heartbeats may be old ones from tills that have since stopped.
           if (presences.size === 0 || anew) return
           hear(presences, replica.state, terminalId)
+          jumpMs = measureJump()
           settleIfHeard()
           // Which events are listed depends on the time.
           if (!isSameTime(originOf(clock), listedOriginMs)) replica.events.startOver()

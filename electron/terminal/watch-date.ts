@@ -10,6 +10,7 @@ import type { Actor } from './audit-log'
 import { editRecord } from './edit-record'
 import { areApart, clocksDisagree, type DateRecord, recordedDoubt, toleratedMs } from './trusted-date'
 import type { Uses } from './uses'
+import type { VenueClock } from './venue-clock'
 
 const renewEveryMs = 20 * 60_000
 /** How long a till that starts first waits for the other tills, whose clocks might contradict its own. */
@@ -22,9 +23,10 @@ type Jump = DateRecord['jumps'][number]
 
 /** Advances the venue's last trusted time while the date is not in doubt, and records the jumps of this computer's clock. */
 export function watchDate(
-  options: Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'>,
+  options: Uses<'connection' | 'replica' | 'terminalId' | 'log'> & { clock: VenueClock },
 ): BackgroundJob {
-  const { connection, replica, terminalId, clock } = options
+  const { connection, replica, terminalId } = options
+  const clock = options.clock.computer
   const startedAt = clock.monotonic()
   const bootedAt = () => clock.bootedAt?.() ?? 0
   /** What `bootedAt` was while the date was trusted. Until it has been, setting the clock is a correction and not a jump. */
@@ -54,6 +56,11 @@ export function watchDate(
     }
     return known && !areApart([known.byMs, byMs]) ? known : { terminalId, at: instantOf(clock), byMs }
   }
+
+  options.clock.discount(() => {
+    const record = settingOf(replica.state, 'date')
+    return (record && ownJump(record)?.byMs) ?? 0
+  })
 
   const hasHeardOthers = ({ terminals, presences } = replica.state) =>
     clock.monotonic() - startedAt >= othersAwaitedMs ||

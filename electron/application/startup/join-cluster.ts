@@ -123,7 +123,7 @@ export async function joinCluster(
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
   const guarded = withinFormatVersion(unlessStopped(recovery.connection, status), replica)
-  const dateWatch = running.add(watchDate({ ...own, clock: clock.computer, connection: guarded }))
+  const dateWatch = running.add(watchDate({ ...own, clock, connection: guarded }))
   dateWatch.begin()
   // Jobs that run only at start-up would otherwise always be a day behind.
   await unlessAborted(dateWatch.look(), signal)

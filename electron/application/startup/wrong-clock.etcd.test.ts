@@ -91,7 +91,15 @@ async function addCustomer({ page }: Computer) {
   await page.customers.create({ username: newId(), name: 'Zoë Quist' })
 }
 const hasCustomer = async () => (await venue.all('user:')).some(({ value }) => value.includes('Quist'))
+const untilTrusted = () => expect.poll(async () => (await venue.all('config:date')).length).toBe(1)
 const trail = async () => (await venue.all('audit:')).map(kv => keyspace.audit.read(kv).action)
+
+/** Makes a change, and returns how many days its recorded time is from `expectedMs`. */
+async function daysOff(page: Computer['page'], expectedMs: number) {
+  await page.customers.create({ username: newId(), name: 'Ada Byrne' })
+  const last = (await venue.all('audit:')).toSorted((a, b) => a.modRevision - b.modRevision).at(-1)
+  return last && Math.abs(Math.round((expectedMs - Date.parse(keyspace.audit.read(last).at)) / dayMs))
+}
 
 it('erases nobody while one of two clocks is five years fast, and trusts the date once it is corrected', async () => {
   const right = await startComputer('right')
@@ -148,24 +156,45 @@ it('keeps the customers, reservations and gift cards of a single computer until 
   expect(await trail()).toContain('date-confirmed')
 })
 
-it('dates nothing in the past after a flat battery, unless an admin confirms that date', async () => {
+it('keeps a reservation and the date of its sales when the only clock jumps a day ahead', async () => {
+  const { page, clock, ...till } = await startComputer('only')
+  const startedAt = clock.now()
+  await untilTrusted()
+  const until = new Date(startedAt + dayMs / 4).toISOString()
+  const reservation = newSale()
+  await page.selling.hold({ ...reservation, wanted: seats(1) })
+  await page.selling.reserve({ ...reservation, until, customerName: 'Byrne' })
+
+  till.setClock(dayMs)
+  expect(await daysOff(page, startedAt)).toBe(0)
+  await till.expectDoubt('jump')
+  await expect(page.selling.hold({ ...newSale(), wanted: seats(1) })).rejects.toMatchObject({
+    code: 'SEAT_TAKEN',
+  })
+  till.setClock(-dayMs)
+  expect(await daysOff(page, startedAt)).toBe(0)
+  await till.expectDoubt(undefined)
+
+  till.setClock(dayMs)
+  await till.expectDoubt('jump')
+  await page.settings.confirmDate({ operationId: newId(), shownAt: (await till.doubt())?.shownAt ?? '' })
+  await till.expectDoubt(undefined)
+  expect(await daysOff(page, startedAt)).toBe(1)
+})
+
+it.each([-fiveYearsMs, fiveYearsMs])('uses a date that is %d ms off only once it is confirmed', async ms => {
   const before = await startComputer('only')
   const stoppedAt = before.clock.now()
-  await expect.poll(async () => (await venue.all('config:date')).length).toBe(1)
+  await untilTrusted()
   await before.stop()
 
-  const till = await startComputer('only', -fiveYearsMs)
+  const till = await startComputer('only', ms)
   await till.expectDoubt('gap')
-  async function daysBehind() {
-    await till.page.customers.create({ username: newId(), name: 'Zoë Quist' })
-    const last = (await venue.all('audit:')).toSorted((a, b) => a.modRevision - b.modRevision).at(-1)
-    return last && Math.abs(Math.round((stoppedAt - Date.parse(keyspace.audit.read(last).at)) / dayMs))
-  }
-  expect(await daysBehind()).toBe(0)
+  expect(await daysOff(till.page, stoppedAt)).toBe(0)
 
   await till.page.settings.confirmDate({ operationId: newId(), shownAt: (await till.doubt())?.shownAt ?? '' })
   await till.expectDoubt(undefined)
-  expect(await daysBehind()).toBe(1_826)
+  expect(await daysOff(till.page, stoppedAt)).toBe(1_826)
 })
 
 it('doubts a jump even after a restart, until the clock is set back, but does not doubt sleep', async () => {

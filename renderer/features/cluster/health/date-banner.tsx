@@ -43,6 +43,7 @@ function Unconfirmed({ why, shownAt, trustedAt = shownAt }: DateDoubt) {
   const { state, busy, run } = useAction(
     async () => void (await terminal.settings.confirmDate({ operationId: newId(), shownAt })),
   )
+  const offsetMs = useTerminal(state => state.status?.clockOffsetMs)
   const title = text.question(fullMoment(shownAt, timeZone))
   // The first button keeps its place and the focus, so a double click or a second Enter only cancels.
   const actions = isAdmin && (
@@ -56,11 +57,12 @@ function Unconfirmed({ why, shownAt, trustedAt = shownAt }: DateDoubt) {
     </>
   )
   const cause = why === 'jump' ? text.jumped : text.lastUsed(dayAndYear(trustedAt, timeZone))
+  const inUse = offsetMs
+    ? text.uses(fullMoment(new Date(Date.parse(shownAt) + offsetMs).toISOString(), timeZone))
+    : text.inUse
   return (
     <Banner tone="warn" title={title} actions={actions}>
-      {isAdmin && isAsking
-        ? text.consequence
-        : `${cause} ${isAdmin ? text.adminNext : text.next} ${text.paused}`}
+      {isAdmin && isAsking ? text.consequence : `${cause} ${isAdmin ? text.adminNext : text.next} ${inUse}`}
       <FailureCallout state={state} />
     </Banner>
   )

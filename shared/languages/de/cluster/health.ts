@@ -164,6 +164,7 @@ export const healthText: Catalogue['healthText'] = {
     next: 'Ist das Datum falsch, stellen Sie die Uhr des Computers. Stimmt es, muss ein Admin es bestätigen.',
     adminNext: 'Ist das Datum falsch, stellen Sie die Uhr des Computers. Stimmt es, bestätigen Sie es.',
     uses: moment => `Für diese Kasse ist es ${moment}.`,
+    inUse: 'Prüfen Sie es vor dem Verkauf, denn Verkäufe behalten dieses Datum.',
     correctThat: 'Stellen Sie diese Uhr in den Systemeinstellungen, oder rufen Sie einen Admin.',
     correctEither: 'Vergleichen Sie beide Uhren mit einem Handy, und stellen Sie die falsche.',
     paused: 'Sie können weiter verkaufen; das automatische Löschen ruht.',

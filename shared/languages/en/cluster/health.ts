@@ -162,6 +162,7 @@ export const healthText = {
     next: 'If the date is wrong, correct the computer’s clock. If it is right, ask an admin to confirm it.',
     adminNext: 'If the date is wrong, correct the computer’s clock. If it is right, confirm it.',
     uses: (moment: string) => `For this till, it is ${moment}.`,
+    inUse: 'Check it before you sell, because sales keep this date.',
     correctThat: 'Correct that clock in the computer’s settings, or call an admin.',
     correctEither: 'Check both clocks against a phone and correct the one that is wrong.',
     paused: 'You can keep selling, but automatic deletion is paused.',

@@ -7,7 +7,7 @@ import { systemClock as clock } from '../platform/clock'
 import { keptInMemory } from '../tools/testing/kept'
 import { quietLog as log } from '../tools/testing/log'
 import { venueForEachTest } from '../tools/testing/venue-for-each-test'
-import { EnrolmentFailure, enrol, stayEnrolled } from './enrol'
+import { EnrolmentFailure, enrol, recordFolderId, stayEnrolled } from './enrol'
 import { keepPresence } from './presence'
 
 const venue = venueForEachTest()
@@ -20,6 +20,18 @@ it('gives different numbers to two tills that enrol concurrently, even on comput
     return enrol(venue.keys, { folder: 'till:/box-office', folderId, id: keptInMemory() }, clock)
   }
   expect(new Set(await Promise.all([enrolled('foyer'), enrolled('bar')])).size).toBe(2)
+})
+
+it('records the folder id of a founding till that rejoins by invitation, but not for another folder or twice', async () => {
+  const terminalId = await enrol(venue.keys, { folder: 'office:/till', id: keptInMemory() }, clock)
+  const recorded = async (folder: string, folderId: string) => {
+    await recordFolderId({ connection: venue.keys, terminalId, log }, { folder, folderId })
+    const kv = await venue.keys.get(keyspace.terminal.key(terminalId))
+    return kv && keyspace.terminal.read(kv).folderId
+  }
+  expect(await recorded('foyer:/till', 'foyer')).toBeUndefined()
+  expect(await recorded('office:/till', 'office')).toBe('office')
+  expect(await recorded('office:/till', 'clone')).toBe('office')
 })
 
 it('never gives a new till a number that may belong to a till enrolled after the restored backup', async () => {

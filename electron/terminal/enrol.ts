@@ -57,6 +57,26 @@ export async function enrol(
   }
 }
 
+/**
+ * A till that founded its venue was enrolled without a folder id. If it rejoins by invitation, it needs one to be matched
+ * with that invitation. A failure does not stop the till, which tries again at its next start.
+ */
+export async function recordFolderId(
+  { connection, terminalId, log }: Uses<'connection' | 'terminalId' | 'log'>,
+  { folder, folderId }: DataFolder,
+): Promise<void> {
+  const key = keyspace.terminal.key(terminalId)
+  try {
+    const kv = await connection.get(key)
+    const till = kv && keyspace.terminal.edit(kv)
+    if (!kv || till?.folder !== folder || till.folderId) return
+    const value = keyspace.terminal.encode({ ...till, folderId })
+    await connection.txn({ compare: [unchanged(key, kv.modRevision)], success: [put(key, value)] })
+  } catch (err) {
+    log.warn({ 'event.action': 'folder-id-not-recorded', err }, 'could not record this till’s folder id')
+  }
+}
+
 interface StayEnrolledOptions extends Uses<'connection' | 'replica' | 'terminalId' | 'clock' | 'log'> {
   folder: DataFolder
 }

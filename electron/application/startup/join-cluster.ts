@@ -13,7 +13,7 @@ import { resumeIfRoom } from '../../services/cluster/room'
 import type { TillAccessService } from '../../services/tills/access'
 import { createAuditLog } from '../../terminal/audit-log'
 import type { Terminal } from '../../terminal/capability'
-import { enrol, stayEnrolled } from '../../terminal/enrol'
+import { enrol, recordFolderId, stayEnrolled } from '../../terminal/enrol'
 import { withinFormatVersion } from '../../terminal/format-version'
 import { patient, unlessAborted } from '../../terminal/patience'
 import { keepPresence } from '../../terminal/presence'
@@ -122,6 +122,7 @@ export async function joinCluster(
   const recovery = running.add(await openRecovery({ ...own, ownDir, isOff }))
   const onRecovering = () => status.starting(coded.start.recovering())
   await unlessAborted(recovery.untilOver(onRecovering), signal)
+  if (access.inUse().hosts) await unlessAborted(recordFolderId(own, dataFolder), signal)
   const guarded = withinFormatVersion(unlessStopped(recovery.connection, status), replica)
   const dateWatch = running.add(watchDate({ ...own, clock, connection: guarded }))
   dateWatch.begin()

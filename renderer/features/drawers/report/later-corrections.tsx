@@ -1,5 +1,6 @@
 import type { Closing } from '#shared/drawers/report'
 import type { sinceClosing } from '#shared/drawers/since-closing'
+import { useReportingCopy } from '../../../stores/reporting-copy'
 import { Callout } from '../../../ui/banner'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { formatMoney } from '../../../ui/text'
@@ -12,11 +13,14 @@ const text = drawerText.since
 /** Lists the corrections made since a Z report was sealed, so that the same difference is not corrected twice. */
 export function LaterCorrections({ closing, today }: { closing: Closing; today: string }) {
   const { answer, state } = useSinceClosing(closing, today)
+  const isOpening = useReportingCopy(({ phase }) => phase === 'opening' || phase === 'rebuilding')
   return (
     <>
       {!answer?.recoveredMinor && <FromBackupNote shift={closing.shift} />}
       {answer ? (
         <Changes answer={answer} currency={closing.shift.currency} />
+      ) : isOpening && state.status === 'failed' ? (
+        <Callout tone="info" title={text.checking} />
       ) : (
         <FailureCallout state={state} />
       )}

@@ -178,6 +178,7 @@ export const drawerText: Catalogue['drawerText'] = {
     recall: 'Holen',
   },
   since: {
+    checking: 'Änderungen seit dem Abschluss werden geprüft…',
     recovered: (sum, isLess) =>
       `Eine Kasse hat ${isLess ? 'Erstattungen' : 'Einnahmen'} von ${sum} nachgemeldet. Sie sind gebucht und brauchen keine Korrektur.`,
     atClosing: 'Darunter steht, was beim Abschluss festgestellt wurde.',

@@ -173,6 +173,7 @@ export const drawerText = {
     recovered: (sum: string, isLess: boolean) =>
       `${sum} in ${isLess ? 'refunds' : 'takings'} has been recovered from a till. It is already in the accounts, so no correction is needed.`,
     atClosing: 'The figures below are from when the shift was closed.',
+    checking: 'Checking for changes since closing…',
     settled: 'The difference has been resolved since closing',
     left: (sum: string, isShort: boolean) => `After later changes: ${sum} ${isShort ? 'short' : 'over'}`,
     rebooked: (sum: string, isToCard: boolean) =>

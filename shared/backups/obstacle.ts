@@ -2,7 +2,8 @@ import { z } from 'zod'
 
 /**
  * Why a lost sale or step cannot be recovered as it was:
- * - `taken`: some of its `places` now belong to other customers, whose orders are in `orders`;
+ * - `taken`: some of its `places` now belong to other customers, or it would leave unreserved areas `oversold`. The other
+ *   customers' orders are in `orders`;
  * - `event`: its event is gone or cancelled, or no longer has its place or price;
  * - `gift`, `voucher`: `code` is gone, or has too little left;
  * - `code`: it sold a gift card whose `code` has since been reissued;
@@ -30,6 +31,7 @@ export const obstacle = z.looseObject({
     'unknown',
   ]),
   places: z.array(z.string()),
+  oversold: z.array(z.looseObject({ area: z.string(), by: z.number().int() })).optional(),
   orders: z.array(z.looseObject({ orderId: z.string(), number: z.string() })).optional(),
   code: z.string().optional(),
   terminalId: z.string().optional(),

@@ -3,8 +3,9 @@ import { keptLines } from '#shared/orders/order-rules'
 import type { Connection, KeyValue } from '../../../cluster/etcd/model'
 import { readKeys } from '../../../cluster/etcd/read-keys'
 import { absent, remove, unchanged } from '../../../cluster/etcd/txn'
-import { claimKey, claimsOf, keyspace } from '../../../data/keyspace'
+import { claimKey, claimsOf, formatVersions, keyspace } from '../../../data/keyspace'
 import { placeAt, type ReplicaState, rivalsOf } from '../../../data/replica'
+import { reaches } from '../../../terminal/format-version'
 import type { Uses } from '../../../terminal/uses'
 import { derivedWrites, readOrders } from '../../orders'
 import { merged } from '../../selling'
@@ -36,15 +37,27 @@ export async function placesAgain(
   if (others.length > placesAtMost) throw obstacle('group')
   const taken = await readKeys(connection, others)
   if (taken.size > 0) {
-    const places = unkept
-      .filter(line => against(line).some(key => taken.has(key)))
-      .map(line => line.placeLabel)
-    throw obstacle('taken', { places, orders: await ownersOf(connection, [...taken.values()]) })
+    const unplaced = unkept.filter(line => against(line).some(key => taken.has(key)))
+    const orders = await ownersOf(connection, [...taken.values()])
+    throw obstacle('taken', { ...shortfall(state, unplaced), orders })
   }
   const writes = derivedWrites(before, after)
   return {
     compare: [...others.map(absent), ...types],
     success: merged([...writes, ...kept.map(key => remove(key))]),
+  }
+}
+
+/** Seats are named. Unreserved tickets have already moved to any free places, so those that remain are counted. */
+function shortfall(state: ReplicaState, unplaced: readonly TicketLine[]) {
+  const isUnreserved = ({ eventId, areaId }: TicketLine) =>
+    reaches(state, formatVersions.changes) &&
+    state.inventories.get(eventId)?.areas.get(areaId)?.area?.value.kind === 'general-admission'
+  const areas = unplaced.filter(isUnreserved).map(({ placeLabel }) => placeLabel)
+  const oversold = [...new Set(areas)].map(area => ({ area, by: areas.filter(one => one === area).length }))
+  return {
+    places: unplaced.filter(line => !isUnreserved(line)).map(({ placeLabel }) => placeLabel),
+    ...(oversold.length > 0 && { oversold }),
   }
 }
 

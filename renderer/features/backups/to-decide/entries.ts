@@ -44,6 +44,10 @@ export function orderEntry(order: LostOrder): RecoveryConflictEntry {
     line => `${line.code ? text.giftCard(line.code) : goodsName(line)}, ${inMoney(line.priceMinor)}`,
   )
   const remedies: Partial<Record<string, string>> = text.remedy
+  const oversold = obstacle?.oversold ?? []
+  const toFree = sum(oversold.map(({ by }) => by))
+  const isOnlyOversold = toFree > 0 && obstacle?.places.length === 0
+  const cause = isOnlyOversold ? undefined : obstacle
   const afterDone = adviceOn(
     order,
     obstacle?.why === 'unknown'
@@ -69,15 +73,26 @@ export function orderEntry(order: LostOrder): RecoveryConflictEntry {
     money: money.map(part => moneyWords(part, currency)),
     why:
       obstacle &&
-      text.why[obstacle.why](
-        obstacle.code ?? obstacle.terminalId ?? listOf([...new Set(obstacle.places)].map(named)),
+      joined(
+        [
+          cause &&
+            text.why[cause.why](
+              cause.code ?? cause.terminalId ?? listOf([...new Set(cause.places)].map(named)),
+            ),
+          ...oversold.map(({ area, by }) => text.oversold.why(named(area), by)),
+        ],
+        ' ',
       ),
     locked: [
       ...(order.exists ? [text.locks.order('')] : []),
-      ...(keptPlaces > 0 ? [text.places(keptPlaces)] : []),
+      ...(keptPlaces > 0 ? [(toFree > 0 ? text.oversold.places : text.places)(keptPlaces)] : []),
       ...order.codes.map(lockWords),
     ],
-    remedy: obstacle ? remedies[obstacle.why] : text.pressRecover,
+    remedy: isOnlyOversold
+      ? text.oversold.remedy(toFree)
+      : obstacle
+        ? remedies[obstacle.why]
+        : text.pressRecover,
     afterDone,
   }
 }

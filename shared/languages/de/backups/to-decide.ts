@@ -56,6 +56,12 @@ export const toDecideText: Catalogue['toDecideText'] = {
     till: `Starten Sie diese Kasse, oder drücken Sie „Sie kommt nicht wieder“, wie es oben auf dieser Seite steht. ${comesBack}`,
     level: `Aktualisieren Sie alle Kassen, und schalten Sie es unter Cluster → Kassen ein. ${comesBack}`,
   },
+  oversold: {
+    why: (area, by) => `Mit diesem Auftrag wäre ${area} um ${counted(by, 'Platz', 'Plätze')} überbucht.`,
+    remedy: n =>
+      `Machen Sie ${counted(n, 'Platz', 'Plätze')} frei, etwa durch eine Erstattung oder einen Umtausch. ${comesBack}`,
+    places: n => counted(n, 'Platz', 'Plätze'),
+  },
   pressRecover: 'Drücken Sie „Zurückholen“. Alles kommt mit seinen Nummern zurück, und es fließt kein Geld.',
   pressDone: 'Drücken Sie „Aufgeben…“.',
   unlessDone: 'Vergewissern Sie sich zuerst, dass das noch niemand geregelt hat.',

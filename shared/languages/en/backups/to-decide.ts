@@ -60,6 +60,13 @@ export const toDecideText = {
     till: `Start that till or click “Stop waiting”, as explained at the top of this page. ${comesBack}`,
     level: `Update all tills, then enable new features under Cluster → Tills and updates. ${comesBack}`,
   },
+  oversold: {
+    why: (area: string, by: number) =>
+      `With this order, ${area} would be oversold by ${counted(by, 'place')}.`,
+    remedy: (n: number) =>
+      `Free ${counted(n, 'place')}, for example by refunding or exchanging other tickets. ${comesBack}`,
+    places: (n: number) => counted(n, 'place'),
+  },
   pressRecover: 'Click Recover. The order keeps its original numbers, and no money is charged or refunded.',
   pressDone: 'Click “Discard…”.',
   unlessDone: 'First check that no one has already dealt with this.',

@@ -60,7 +60,7 @@ function Choice({ second }: { second: SecondCluster }) {
   const [keep, setKeep] = useState<KeptCluster>()
   const own = useComputers(({ topology }) => topology?.computers)?.filter(({ isOn }) => isOn) ?? []
   const computers = {
-    this: own.length > 0 ? own.map(({ name }) => name) : [text.thisComputer],
+    this: own.map(({ name }) => name),
     other: computersOf(second),
   }
   const isSelling = { this: !second.isStopped, other: second.isSelling }
@@ -84,7 +84,9 @@ function Choice({ second }: { second: SecondCluster }) {
             }
           >
             <div className="grid grow content-between gap-1 px-4 py-3">
-              <p className="wrap-anywhere">{listOf(computers[side])}</p>
+              <p className="wrap-anywhere">
+                {listOf(computers[side]) || (side === 'this' && text.thisComputer)}
+              </p>
               <label className="flex min-h-8 items-center gap-2 text-label">
                 <input
                   type="radio"
@@ -111,6 +113,7 @@ function Choice({ second }: { second: SecondCluster }) {
 /** @param stopping the computers of the cluster that is not kept */
 function Confirmation({ keep, stopping }: { keep: KeptCluster; stopping: string[] }) {
   const user = useUser()
+  const where = listOf(stopping) || text.unnamed[keep === 'this' ? 'other' : 'this']
   const [username, setUsername] = useState(user?.role === 'admin' ? user.username : '')
   const [password, setPassword] = useState('')
   const { state, busy, run } = useAction(async () => {
@@ -123,12 +126,12 @@ function Confirmation({ keep, stopping }: { keep: KeptCluster; stopping: string[
       ...(username.trim() === '' && { username: signInText.usernameMissing }),
       ...(password === '' && { password: signInText.passwordMissing }),
     }),
-    () => confirmIfNeeded(text.question(stopping), run),
+    () => confirmIfNeeded(text.question(where), run),
   )
   return (
     <Card>
       <form onSubmit={submit} noValidate autoComplete="off" className="grid gap-3 p-4">
-        <p>{text.consequence(stopping)}</p>
+        <p>{text.consequence(where)}</p>
         <div className="grid grid-cols-[1fr_1fr_auto] items-start gap-3">
           <TextField
             {...{ name: 'username', value: username, onValue: setUsername, error: problems.username }}

@@ -31,15 +31,16 @@ export const secondClusterText: Catalogue['secondClusterText'] = {
     'Diese Kasse konnte nicht von selbst beitreten. Erstellen Sie im anderen Cluster einen Einladungscode, und geben Sie ihn hier ein.',
   sides: { this: 'Dieser Cluster', other: 'Der andere Cluster' },
   thisComputer: 'Dieser Computer',
+  unnamed: { this: 'diesem Computer', other: 'dem anderen Computer' },
   isSelling: 'Verkauft',
   isNotSelling: 'Verkauft nicht',
   keep: { this: 'Diesen Cluster behalten', other: 'Den anderen Cluster behalten' },
   which:
     'Behalten Sie den Cluster, mit dem Ihre Kassen arbeiten. Haben Sie eine Sicherung eingespielt, um einen Computer zu ersetzen, ist das meist der neue.',
   consequence: computers =>
-    `Der Verkauf endet auf: ${listOf(computers)}. Die Kassen dort treten dem gewählten Cluster bei und bringen ihre Verkäufe mit. Doppelt verkaufte Plätze stehen danach unter Cluster → Sicherungen. Nichts wird gelöscht.`,
+    `Der Verkauf endet auf ${computers}. Die Kassen dort treten dem gewählten Cluster bei und bringen ihre Verkäufe mit. Doppelt verkaufte Plätze stehen danach unter Cluster → Sicherungen. Nichts wird gelöscht. Der Hauptcomputer des gewählten Clusters muss danach eingeschaltet bleiben, sonst kann keine Kasse verkaufen.`,
   username: 'Benutzername (Administration)',
-  question: computers => `Den Verkauf jetzt beenden auf: ${listOf(computers)}?`,
+  question: computers => `Den Verkauf auf ${computers} jetzt beenden?`,
   answers: { yes: 'Ja, beenden und beitreten', no: 'Abbrechen' },
   chosen: {
     this: admin => `${admin} hat diesen Cluster gewählt`,

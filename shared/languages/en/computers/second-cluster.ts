@@ -30,15 +30,16 @@ export const secondClusterText = {
     'This till could not rejoin automatically. Create a code on the other cluster under Cluster → Tills and updates, and enter it here.',
   sides: { this: 'This cluster', other: 'The other cluster' },
   thisComputer: 'This computer',
+  unnamed: { this: 'this computer', other: 'the other computer' },
   isSelling: 'Selling',
   isNotSelling: 'Not selling',
   keep: { this: 'Keep this cluster', other: 'Keep the other cluster' },
   which:
     'Keep the cluster that your tills are using. If you restored a backup to replace a computer, that is usually the new one.',
-  consequence: (computers: readonly string[]) =>
-    `${listOf(computers)} will stop selling and join the cluster that you keep. Sales made there will be recovered, and any seat that was sold twice will be listed under Cluster → Backups. No data is deleted.`,
+  consequence: (computers: string) =>
+    `If you confirm, ${computers} will stop selling and join the cluster that you keep. Sales made there will be recovered, and any seat that was sold twice will be listed under Cluster → Backups. No data is deleted. From then on, the computer that runs the kept cluster must stay on, or the tills cannot sell.`,
   username: 'Admin’s username',
-  question: (computers: readonly string[]) => `Stop selling on ${listOf(computers)} now?`,
+  question: (computers: string) => `Stop selling on ${computers} now?`,
   answers: { yes: 'Yes, stop and rejoin', no: 'Cancel' },
   chosen: {
     this: (admin: string) => `${admin} chose to keep this cluster`,

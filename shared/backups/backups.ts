@@ -6,6 +6,10 @@ import { instant } from '../events/event'
 /** With daily backups, the latest one should never be this old. */
 export const oldBackupMs = 26 * 3_600_000
 
+/** Whether a backup was taken while a clock was fast. The five minutes allow for differences between tills. */
+export const isDatedAhead = ({ takenAt }: { takenAt: string }, nowMs: number): boolean =>
+  Date.parse(takenAt) > nowMs + 5 * 60_000
+
 /**
  * Why there is no backup, or no usable one:
  * - `missing`, `denied`, `full`: its folder is missing, not writable, or full;

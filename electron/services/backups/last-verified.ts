@@ -1,3 +1,4 @@
+import { isDatedAhead } from '#shared/backups/backups'
 import type { Backup } from '#shared/backups/contract'
 import type { Connection, Op } from '../../cluster/etcd/model'
 import { absent, put, unchanged } from '../../cluster/etcd/txn'
@@ -21,15 +22,17 @@ export function lastVerifiedIn(folder: string, backups: readonly Backup[]) {
 /**
  * Announces a verified backup to every till, unless the cluster already records a backup that is at least as recent. A
  * manually restored cluster has no record of the backup that it came from, because a backup is recorded after its
- * snapshot is taken.
+ * snapshot is taken. A record that is dated in the future is replaced.
  * @throws ClusterFailure
  */
 export async function tellLastVerified(
   connection: Pick<Connection, 'get' | 'txn'>,
   backup: NonNullable<ReturnType<typeof lastVerifiedIn>>,
+  nowMs: number,
 ): Promise<void> {
   const known = await connection.get(key)
-  if (known && setting.read(known).takenAt >= backup.takenAt) return
+  const last = known && setting.read(known)
+  if (last && last.takenAt >= backup.takenAt && !isDatedAhead(last, nowMs)) return
   await connection.txn({
     compare: [known ? unchanged(key, known.modRevision) : absent(key)],
     success: [lastVerified(backup)],

@@ -174,6 +174,31 @@ it('returns to its schedule when a clock that was five years fast is corrected',
   expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
 })
 
+it('does not count a backup dated in the future as the latest, and shows the corrected schedule', async () => {
+  const till = await venue.start()
+  await start({ undone: undefined, restart: () => Promise.reject(new Error('not asked for')) }, till)
+  await backups.backUp('ines')
+  now += 24 * 60 * minute
+  await backups.backUp('ines')
+  await till.caughtUp()
+  now -= (24 * 60 - 50) * minute
+  await backups.schedule.look()
+  const takenAt = '2026-11-20T18:00:00.000Z'
+  expect(backups.state()).toMatchObject({
+    lastVerified: { takenAt },
+    nextAt: '2026-11-20T19:00:00.000Z',
+    backups: [{ takenAt }, { takenAt: '2026-11-21T18:00:00.000Z' }],
+  })
+  await eventually(async () => {
+    const told = await venue.keys.get(keyspace.config.backup.key())
+    expect(told && keyspace.config.backup.read(told)).toMatchObject({ takenAt })
+  })
+  await till.caughtUp()
+  now -= 60 * minute
+  await backups.schedule.look()
+  expect(backups.state()).toMatchObject({ lastVerified: undefined, nextAt: '2026-11-20T18:05:00.000Z' })
+}, 60_000)
+
 it('does not wait an hour after a power cut interrupts a backup’s verification', async () => {
   const till = await venue.start()
   const folder = join(home, 'disk')

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { bulkhead } from 'cockatiel'
-import { isOfAnotherVenue } from '#shared/backups/backups'
+import { isDatedAhead, isOfAnotherVenue } from '#shared/backups/backups'
 import type { Backup, BackupsState, BackupTask } from '#shared/backups/contract'
 import type { MissingSales } from '#shared/backups/lost-sale'
 import type { RestoreProgress } from '#shared/backups/restoring'
@@ -129,17 +130,22 @@ export function createBackups(
     return Math.max(due, problem && isPast({ takenAt: problem.at }) ? Date.parse(problem.at) + againMs : 0)
   }
 
+  const isAhead = (backup: Pick<Backup, 'takenAt'>) => isDatedAhead(backup, clock.now())
+  const announced = () => {
+    const last = settingOf(replica.state, 'backup')
+    return last && !isAhead(last) ? last : undefined
+  }
   /** The folder's last good backup, if it has not been announced to the other tills. A full store rejects the announcement. */
   const unannounced = () => {
     const own = lastVerifiedIn(
       folder(),
       backups.filter(backup => !isForeign(backup) && isPast(backup)),
     )
-    return own && own.takenAt > (settingOf(replica.state, 'backup')?.takenAt ?? '') ? own : undefined
+    return own && own.takenAt > (announced()?.takenAt ?? '') ? own : undefined
   }
   const announce = async () => {
     const own = unannounced()
-    if (own) await tellLastVerified(connection, own)
+    if (own) await tellLastVerified(connection, own, clock.now())
   }
 
   const describe = (): BackupsState => {
@@ -148,13 +154,13 @@ export function createBackups(
       folder: folder(),
       isOnOwnDisk,
       ownerId: knownOwnerId(replica),
-      backups,
+      backups: [...backups.filter(backup => !isAhead(backup)), ...backups.filter(isAhead)],
       runBy: home.runBy,
       isForbidden: !health.mayMaintain,
       task,
       problem,
       nextAt: next === undefined ? undefined : new Date(next).toISOString(),
-      lastVerified: unannounced() ?? settingOf(replica.state, 'backup'),
+      lastVerified: unannounced() ?? announced(),
       stick: settingOf(replica.state, 'stick'),
       restored: settingOf(replica.state, 'restored'),
       lostSales: lostSalesIn(replica.state),
@@ -272,6 +278,8 @@ export function createBackups(
     does: 'take a scheduled backup or notify the other tills of the last one',
     everyMs: 10_000,
     async work() {
+      // Setting the clock changes which backup is the latest, and when the next one is due.
+      if (!isDeepStrictEqual(describe(), told.state())) tell()
       const due = nextAt()
       if (due !== undefined && clock.now() >= due) await backUp(terminalId)
       else if (wanted !== undefined && !task && !problem && Math.abs(clock.now() - listedAt) >= listEveryMs)

@@ -1,4 +1,4 @@
-import { isOfAnotherVenue } from '#shared/backups/backups'
+import { isDatedAhead, isOfAnotherVenue } from '#shared/backups/backups'
 import type { BackupsState } from '#shared/backups/contract'
 import type { ClusterHealth } from '#shared/cluster/contract'
 import type { IntegrityCheckResult } from '#shared/cluster/integrity-check-contract'
@@ -14,9 +14,10 @@ export function dataErrorsIn(
     lastVerified,
     restored,
   }: Pick<BackupsState, 'backups' | 'ownerId' | 'lastVerified' | 'restored'>,
+  nowMs: number,
 ): DataErrorCheck | undefined {
   const checks = backups
-    .filter(backup => !isOfAnotherVenue(backup, ownerId))
+    .filter(backup => !isOfAnotherVenue(backup, ownerId) && !isDatedAhead(backup, nowMs))
     .flatMap(({ takenAt: at, found }): DataErrorCheck[] =>
       found ? [{ by: 'backup', at, count: found.violations }] : [],
     )

@@ -58,7 +58,7 @@ export const clusterCapability = capability({
         return { is, at, node: computer?.name ?? terminalId, by: user }
       },
       backups: backups.state,
-      dataErrors: () => dataErrorsIn(integrityCheck.state().result, backups.state()),
+      dataErrors: () => dataErrorsIn(integrityCheck.state().result, backups.state(), terminal.clock.now()),
       onMakingRoom: status.makingRoom,
       status: () => status.current,
     })

@@ -226,10 +226,12 @@ export const drawersContract = {
   closing: reads('cashier').input(ofShift).output(closing).errors(refusing('NOT_FOUND')),
   /** The closed shifts and movements of these business days, each sorted by number. */
   days: reads('manager')
-    .input(days)
+    .input(days.extend({ withAlsoClosed: z.boolean().optional() }))
     .output(
       z.looseObject({
         closings: z.array(closing),
+        /** On request, for days that end today: the shifts of other days that have been closed since `from`. */
+        alsoClosed: z.array(closing).optional(),
         /** The safe's Z reports created on these days, regardless of when their shifts began. */
         safeCounts: z.array(z.object({ day: businessDay, closing })).optional(),
         movements: z.array(movement),

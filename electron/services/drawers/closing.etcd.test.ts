@@ -303,3 +303,33 @@ it('lists the safe’s Z report on the day of its count, and requires no reason 
   expect(await countsOn(venue.day(-1))).toMatchObject([{ day: venue.day(-1), closing: { z } }])
   expect(await countsOn(venue.day())).toBeUndefined()
 })
+
+it('lists the Z reports closed on a day, whichever days their shifts belong to', async () => {
+  await using venue = await startDrawerVenue()
+  const { manager } = await venue.start()
+  async function moveClock(days: number) {
+    venue.passDays(days)
+    await drawersWhen(manager, ({ today }) => today === venue.day())
+  }
+  await closeWith(manager, await openShift(manager, 1, 0), 0)
+  const earlier = await openShift(manager, 1, 0)
+  await moveClock(4)
+  const closedTooLate = await closeWith(manager, await openShift(manager, 2, 0), 0)
+  const later = await openShift(manager, 2, 0)
+  await moveClock(-2)
+  const closedToday = [await closeWith(manager, later, 0), await closeWith(manager, earlier, 0)]
+
+  async function listed() {
+    const today = venue.day()
+    const { alsoClosed = [] } = await manager.drawers.days({
+      from: today,
+      until: today,
+      withAlsoClosed: true,
+    })
+    return alsoClosed.map(({ z }) => z).sort()
+  }
+  expect(await listed()).toEqual([closedTooLate, ...closedToday].map(({ z }) => z))
+  for (const shift of [closedTooLate.shift, later])
+    await manager.drawers.approve({ ...step(), shift: markOf(shift) })
+  expect(await listed()).toEqual(closedToday.map(({ z }) => z))
+})

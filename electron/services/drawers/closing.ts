@@ -10,6 +10,7 @@ import { instantOf } from '../../platform/clock'
 import { absentTills } from '../../terminal/absent-tills'
 import { editRecord, found } from '../../terminal/edit-record'
 import type { Uses } from '../../terminal/uses'
+import { alsoClosedSince } from './also-closed'
 import { withCardsExpected } from './card-totals'
 import { carryOut, type PlannedDrawerStep } from './carry-out'
 import { type CashBook, shiftIs } from './cash-book'
@@ -81,7 +82,7 @@ export function createClosings(options: DrawerOptions): Closings {
 
     closing: ({ shift }) => read(shift),
 
-    async days({ from, until }) {
+    async days({ from, until, withAlsoClosed }) {
       const { closing, movement } = keyspace
       const { revision } = await connection.range('', '\0', { limit: 1, keysOnly: true })
       const [closings, movements, cardDays, alone] = await Promise.all([
@@ -95,6 +96,7 @@ export function createClosings(options: DrawerOptions): Closings {
       const recoveredShifts = shiftsWithUnbookedMoney(options.replica.state)
       return {
         closings: closed,
+        ...(withAlsoClosed && { alsoClosed: await alsoClosedSince(options, { from, until }, closed) }),
         tillNames: Object.fromEntries(
           [...options.replica.state.terminals].map(([id, { name }]) => [id, name || id]),
         ),

@@ -57,12 +57,13 @@ export function DrawerList(props: { venue: DrawersState; user: SessionUser; appr
   )
 }
 
-/** The past week's Z reports, newest first. They are read again when `version` changes. */
+/** The past week's Z reports, whatever their shifts' days, newest first. They are read again when `version` changes. */
 function ClosedShifts({ venue, version }: { venue: DrawersState; version: string }) {
   const { today: until, drawers } = venue
   const from = new Date(Date.parse(until) - weekMs).toISOString().slice(0, 10)
   const about = [until, version, ...drawers.map(({ shift }) => shift?.number)].join()
-  const closings = useAnswer(() => terminal.drawers.days({ from, until }), about).answer?.closings ?? []
+  const { answer } = useAnswer(() => terminal.drawers.days({ from, until, withAlsoClosed: true }), about)
+  const closings = [...(answer?.closings ?? []), ...(answer?.alsoClosed ?? [])]
   if (closings.length === 0) return null
   return (
     <>

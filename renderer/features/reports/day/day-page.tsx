@@ -26,7 +26,7 @@ import { useVenueMoment } from '../use-venue'
 import { SafeCard } from './safe-card'
 import { ShiftsCard } from './shifts-card'
 import { AloneCard, CardsCard, MovementsCard, WithoutShiftCard } from './tables'
-import { useDay, useUsualDay } from './use-day'
+import { useDay, useLastDay, useUsualDay } from './use-day'
 import { Totals, Verdict } from './verdict'
 
 /** Remembers the day being checked, in case the manager returns from a shift or an order within an hour. */
@@ -53,8 +53,9 @@ function ChosenDay({ opening }: { opening: ReportPeriod }) {
   const { day: today } = useVenueMoment()
   const [kept] = useState(() => (performance.now() < lastChosen.untilMs ? lastChosen.day : undefined))
   const day = (!asked.period && kept) || daysOf(asked.period ?? opening, today).until
+  const lastDay = useLastDay(today)
   function show(next: string) {
-    if (next > today) return
+    if (next > lastDay) return
     lastChosen = { day: next, untilMs: performance.now() + 3_600_000 }
     ask({ ...asked, period: { from: next, until: next } })
   }
@@ -69,8 +70,8 @@ function ChosenDay({ opening }: { opening: ReportPeriod }) {
         <IconButton label={text.earlier} onClick={earlier}>
           <ChevronLeft size={16} aria-hidden />
         </IconButton>
-        <DayField label={text.day} day={day} onDay={show} />
-        <IconButton label={text.later} disabled={day >= today} onClick={later}>
+        <DayField label={text.day} day={day} most={lastDay} onDay={show} />
+        <IconButton label={text.later} disabled={day >= lastDay} onClick={later}>
           <ChevronRight size={16} aria-hidden />
         </IconButton>
         {!asked.period && typeof opening === 'object' && day === opening.until && (

@@ -121,3 +121,10 @@ export function useUsualDay() {
   const usual = placeInDay(hour, useTelling()) < morningHours ? 'yesterday' : 'today'
   return { usual, until: daysOf(usual, today).until } as const
 }
+
+/** The last day that can be reconciled: today, unless a closed shift was opened while a clock was fast. */
+export function useLastDay(today: string): string {
+  const { answer } = useRead(() => terminal.drawers.days({ from: today, until: '9999-12-31' }), today)
+  const last = answer?.closings.at(-1)?.shift.day ?? today
+  return last > today ? last : today
+}

@@ -12,6 +12,8 @@ export interface DayFieldProps {
   day: string
   /** The first day of the period. Set only on the field for the period's last day. */
   least?: string
+  /** The last day that can be typed. Defaults to today. */
+  most?: string
   onDay(day: string): void
   onFocus?(): void
 }
@@ -23,7 +25,7 @@ const written = (day: string) => dayAndYear(day, 'UTC')
  * A date field that accepts days up to today. Invalid input leaves the page unchanged. The error appears on Enter, on
  * blur or at the user's next action.
  */
-export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldProps) {
+export function DayField({ label, day, least = '', most, onDay, onFocus }: DayFieldProps) {
   const { day: today } = useVenueMoment()
   const [refused, setRefused] = useState<{ why: string; on: string; isSaid?: true }>()
   const on = `${least}/${day}`
@@ -33,7 +35,7 @@ export function DayField({ label, day, least = '', onDay, onFocus }: DayFieldPro
   useStopOnce(field, refused && !refused.isSaid ? say : undefined)
   function problemOf(next: string) {
     if (!isDay(next, today)) return text.noDay
-    if (next > today) return text.toCome(written(next))
+    if (next > (most ?? today)) return text.toCome(written(next))
     return next < least ? text.beforeFirst(written(next)) : undefined
   }
   return (

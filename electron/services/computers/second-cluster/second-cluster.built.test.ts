@@ -71,7 +71,7 @@ describe.skipIf(!mayMakeNetworks())(
     })
 
     it.runIf(soaking)(
-      'stops neither of two selling clusters until an admin chooses, and can keep the older one',
+      'stops neither of two selling clusters until an admin chooses the older one (slow, so only in the soak)',
       async () => {
         using site = new Site()
         const office = await openVenueAt(site.add('office'))

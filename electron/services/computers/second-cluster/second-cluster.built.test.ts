@@ -70,9 +70,8 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await spare.command('audit')).toMatchObject({ ok: true, orders: 5 })
     })
 
-    it.runIf(soaking)(
-      'stops neither of two selling clusters until an admin chooses the older one (slow, so only in the soak)',
-      async () => {
+    if (soaking)
+      it('stops neither of two selling clusters until an admin chooses the older one', async () => {
         using site = new Site()
         const office = await openVenueAt(site.add('office'))
         const spare = await restoreOn(site.add('spare'), await site.backUp(office))
@@ -92,8 +91,7 @@ describe.skipIf(!mayMakeNetworks())(
         for (const computer of [spare, bar]) await computer.sell()
         await expect.poll(() => lackedAt(office, spare, bar), patiently).toEqual([])
         expect(await office.command('audit')).toMatchObject({ ok: true, orders: 7 })
-      },
-    )
+      })
 
     it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
       using site = new Site()

@@ -7,7 +7,7 @@ import { cancel, requireStatus, testCards } from './payments'
 import { closeDispute, createRefund, finishRefund, openDispute } from './refunds'
 import { serve } from './server'
 import { openWorld } from './state'
-import { cancelAtReader, present } from './terminal'
+import { cancelAtReader, present, presentUnconfirmed } from './terminal'
 
 export type { Intent, Link, Reader, Refund, Session } from './objects'
 
@@ -95,10 +95,11 @@ export async function startStandIn(options: StandInOptions = {}) {
       saveSoon()
     },
     open: (url: string) => openPage(world, url),
-    present: (readerId: string, card: keyof typeof testCards | 'cancel' = 'good') =>
+    present: (readerId: string, card: keyof typeof testCards | 'cancel' | 'connection-error' = 'good') =>
       change(readerId, context => {
         const reader = find(context.readers, readerId)
         if (card === 'cancel') cancelAtReader(context, reader)
+        else if (card === 'connection-error') presentUnconfirmed(context, reader)
         else present(context, reader, testCards[card], card === 'interac' ? 'interac_present' : undefined)
       }),
     setReader: (readerId: string, readerState: ReaderState) =>

@@ -71,6 +71,13 @@ export function present(context: Context, reader: Reader, number: string, type?:
   return finish(context, reader, decline)
 }
 
+/** The card is charged, but the reader loses its connection before it hears so, and reports a failure. */
+export function presentUnconfirmed(context: Context, reader: Reader): void {
+  const intent = find(context.intents, waitingAction(reader).process_payment_intent?.payment_intent ?? '')
+  if (intent.status === 'requires_payment_method') confirm(context, intent, 'card_present', testCards.good)
+  finish(context, reader, { code: 'connection_error', message: 'Could not connect to Stripe.' })
+}
+
 type PresentParameters = NonNullable<
   Parameters<Stripe['testHelpers']['terminal']['readers']['presentPaymentMethod']>[1]
 >

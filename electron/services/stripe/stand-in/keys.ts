@@ -22,12 +22,14 @@ const resources = {
   'terminal/readers': 'terminal_reader',
 }
 
-/** The permissions that `name` withholds. It is a permission, such as `rak_charge_write`, or a path, such as `refunds`. */
+/** The permissions that `name` withholds. It is a permission, such as `rak_charge_write`, or a path, such as `payment-links`. */
 export function withheldBy(name: string): string[] {
   const withheld = Object.entries(resources).flatMap(([path, resource]) => {
     const [read, write] = [`rak_${resource}_read`, `rak_${resource}_write`]
     if (name === write) return [write]
-    return name === read || path === name || path.startsWith(`${name}/`) ? [read, write] : []
+    return name === read || path === name || path.replace(/[/_]/, '-') === name || path.startsWith(`${name}/`)
+      ? [read, write]
+      : []
   })
   if (withheld.length === 0) throw new Error(`Stripe has no permission called ${name}.`)
   return withheld

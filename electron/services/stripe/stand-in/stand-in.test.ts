@@ -73,12 +73,15 @@ describe('keys', () => {
   })
 
   it('names a missing permission before it checks parameters', async () => {
-    const restricted = clientOf(standIn.addKey({ lacks: ['rak_charge_write', 'terminal'] }))
+    const restricted = clientOf(
+      standIn.addKey({ lacks: ['rak_charge_write', 'terminal', 'checkout-sessions'] }),
+    )
     await refused(restricted.refunds.create({ amount: -1 }), {
       statusCode: 403,
       message: expect.stringContaining("'rak_charge_write'"),
     })
     await refused(restricted.terminal.readers.list(), { statusCode: 403 })
+    await refused(restricted.checkout.sessions.list(), { statusCode: 403 })
     expect((await restricted.refunds.list()).data).toEqual([])
     expect(() => standIn.addKey({ lacks: ['refund_wirte'] })).toThrow('no permission')
   })

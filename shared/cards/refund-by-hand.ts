@@ -27,6 +27,6 @@ export function refundByHandOf(order: Order, only: string): RefundByHand | undef
           )
           // After a cancellation or postponement, the customer may still choose a gift card or another date.
           .filter(refund => !isCalledOff(order, refund))
-  const amountMinor = amountOf(due)
+  const amountMinor = amountOf(due.filter(({ stripe }) => !stripe))
   return amountMinor > 0 ? { orderId, number, only, amountMinor, currency } : undefined
 }

@@ -14,6 +14,7 @@ import { paperRefusals } from '../paper/refusals'
 import { reportRefusals } from '../reports/refusals'
 import { seasonRefusals } from '../seasons/refusals'
 import { sellingRefusals } from '../selling/refusals'
+import { stripeRefusals } from '../stripe/refusals'
 import { accessRefusals } from '../users/refusals'
 import { waitingRefusals } from '../waiting/refusals'
 
@@ -41,6 +42,7 @@ export const refusals = {
   ...sellingRefusals,
   ...waitingRefusals,
   ...seasonRefusals,
+  ...stripeRefusals,
 }
 
 export type RefusalCode = keyof typeof refusals

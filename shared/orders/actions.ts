@@ -6,7 +6,7 @@ import { paymentMethod } from './order'
 const onOrder = z.object({ number: text, operationId: text, approvedBy: text, alone: text }).partial()
 const money = onOrder.extend({ amountMinor: number, currency: text })
 /** Who reported the outcome of a card payment. */
-const lastWord = z.object({ by: z.enum(['device', 'supervisor']), reason: text.optional() })
+const lastWord = z.object({ by: z.enum(['device', 'supervisor', 'stripe']), reason: text.optional() })
 const sale = onOrder.extend({
   totalMinor: number,
   currency: text,
@@ -44,6 +44,8 @@ export const orderActions = {
   void: money,
   'paid-back': money,
   'credit-returned': money,
+  'refund-failed': money,
+  'payment-noted': onOrder.extend({ paymentId: text, frozen: text.optional() }),
   exchange: onOrder.extend({ differenceMinor: number, currency: text, from: number, to: number }),
   swap: onOrder.extend({ with: text, place: text, other: text }),
   'payment-corrected': onOrder.extend({ paymentId: text, from: paymentMethod, to: paymentMethod }),

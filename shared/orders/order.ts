@@ -11,6 +11,7 @@ import { invoice } from './invoice'
 import { elsewhere } from './old-ticket'
 import { orderState } from './order-states'
 import { type Place, place } from './place'
+import { frozenCharge, stripeCharge } from './stripe-charge'
 
 export { type Place, place }
 
@@ -177,8 +178,10 @@ export const payment = z.looseObject({
     .regex(/^\d{4}$/)
     .optional(),
   receipt: z.string().max(40).optional(),
-  /** For a card: the terminal whose device handles the payment. That terminal's cashier is responsible for it. */
+  /** For a card: the terminal whose device handles the payment, and whose cashier is responsible for it. Absent online. */
   askedAt: id.optional(),
+  stripe: stripeCharge.optional(),
+  frozen: frozenCharge.optional(),
   /** The shift in which the money was taken. */
   shift: shiftMark.optional(),
   /** How the payment was recorded before each correction of its method, earliest first. */
@@ -196,8 +199,8 @@ export const payment = z.looseObject({
   /** A part payment, made while the order stays reserved. */
   isDeposit: z.boolean().optional(),
   /**
-   * The payment only takes a refund's unspent credit back from a gift card; see `reopens`. It is recorded as a deposit,
-   * because the venue holds the money for the customer.
+   * The payment only takes a refund back: unspent credit on a gift card, or a card refund that failed; see `reopens`. It
+   * is recorded as a deposit, because the venue holds the money for the customer.
    */
   isCreditTakenBack: z.boolean().optional(),
   /** For a deposit: the step that took the money. */
@@ -222,6 +225,8 @@ export const refund = z.looseObject({
   lines: z.array(place),
   /** The gift card that was credited, or the reference printed by the card device. */
   reference: z.string().max(80).optional(),
+  /** The Stripe payment that the refund goes to, unless it is paid by a method other than `card`. */
+  stripe: stripeCharge.optional(),
   status: z.enum(['due', 'paid']).optional(),
   /** The refund of a deposit, because the reservation was released or now costs less than the deposit. */
   isDeposit: z.boolean().optional(),
@@ -234,8 +239,8 @@ export const refund = z.looseObject({
   /** The method by which the refund was originally due, if it was paid another way, such as onto a gift card. */
   dueBy: paymentMethod.optional(),
   /**
-   * Set if this refund replaces credit that the refund `refundId` put on a gift card. `paymentId` is the payment that
-   * funded the credit, and `owedIn` is the step that first made the money due. The earlier refund stays unchanged.
+   * Set if this refund replaces the refund `refundId`, which failed or put credit on a gift card. `paymentId` is the
+   * payment that funded it, and `owedIn` is the step that first made the money due. The earlier refund stays unchanged.
    */
   reopens: z.looseObject({ refundId: z.string(), paymentId: z.string(), owedIn: id }).optional(),
   /** When the refund became due. Set once it has been paid. */

@@ -36,7 +36,7 @@ export const paymentMethods: Record<BuiltInMethod, MethodTraits> = {
   before: { account: 'otherMoney', bringsNoMoney: true, isExternal: true, isBookedAlready: true },
 }
 
-type HasMethod = { method: string } & Pick<Payment, 'refundTo'>
+type HasMethod = { method: string } & Pick<Payment, 'refundTo' | 'stripe'>
 
 export const isOwnMethod = (method: string): method is OwnMethodId => method.startsWith('own:')
 
@@ -59,6 +59,10 @@ export const traitsOf = ({ method, refundTo }: HasMethod): MethodTraits =>
 /** Whether a refund by `method` takes this payment back the way it came, or by the route that it recorded. */
 export const isRefundedBy = (payment: HasMethod, method: string): boolean =>
   payment.method === method || payment.refundTo === method
+
+/** Stripe vouches for its own payments, so their method cannot have been recorded wrongly. */
+export const canBeCorrected = (payment: Payment): boolean =>
+  traitsOf(payment).isCorrectable === true && !payment.stripe && !payment.isCreditTakenBack
 
 export const canBeVoided = (payments: readonly HasMethod[]): boolean =>
   !payments.some(payment => traitsOf(payment).isExternal)
@@ -89,6 +93,7 @@ type Owed = Pick<Refund, 'method' | 'dueBy' | 'cameBefore'>
 
 /** The fields that record a refund due for this payment. `owedBy` reads them. */
 export function owedFor(payment: HasMethod) {
+  if (payment.stripe) return { method: 'card' as const, stripe: payment.stripe }
   const { refundTo, refundedBy } = traitsOf(payment)
   const method = refundedBy ?? refundTo
   return method ? { method } : { method: 'cash' as const, cameBefore: true }

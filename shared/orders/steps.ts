@@ -70,6 +70,10 @@ const steps = {
   'payment-not-charged': { approval: 'never' },
   'payment-refund-due': { approval: 'never' },
 
+  // These steps record what Stripe reports later.
+  'refund-failed': { from: anyState, approval: 'never' },
+  'payment-noted': { from: anyState, approval: 'never' },
+
   // These steps give away nothing of value.
   reprint: { from: ['sold'], approval: 'never' },
   'note-set': { from: anyState, approval: 'never' },

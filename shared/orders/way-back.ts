@@ -1,4 +1,5 @@
 import { isCalledOff } from '../cancelling/called-off'
+import type { RefundMethod } from '../selling/tender'
 import { entriesOf, withEntries } from './entries'
 import { addFunding, allocate, Balances, within } from './entries/balances'
 import type { Funding } from './entries/entry'
@@ -32,13 +33,18 @@ export interface Returned {
 }
 
 /** Splits a refund over the payments that funded what is being returned. A free ticket's refund is a zero amount in cash. */
-function sharesOf(stored: Order, dueMinor: number, { lines = [], goods = [], isExchange }: Returned) {
+function sharesOf(
+  stored: Order,
+  dueMinor: number,
+  { lines = [], goods = [], isExchange }: Returned,
+  among = stored.payments,
+): { payment: Pick<Payment, 'method' | 'reference' | 'refundTo' | 'stripe'>; amountMinor: number }[] {
   const order = withEntries(stored)
   const balances = new Balances(order.entries ?? [])
   const returned = keptLines(order).filter(line => lines.some(place => isSamePlace(line, place)))
   const freed = balances.fundingOf([...returned.map(ticketIdOf), ...goods])
   const credit = addFunding({ ...balances.credit }, freed)
-  const paymentIds = order.payments.map(({ paymentId }) => paymentId)
+  const paymentIds = among.map(({ paymentId }) => paymentId)
   if (isExchange) paymentIds.reverse()
   const limits = [within(freed, credit), within(credit), within(balances.refundable)]
   const funding = allocate(dueMinor, paymentIds, ...limits)
@@ -73,13 +79,29 @@ export const waysBack = (order: Order, dueMinor: number, returned: Returned) =>
   sharesOf(order, dueMinor, returned).map(({ payment, amountMinor }) => ({
     to: wayBack(payment),
     amountMinor,
+    ...(payment.stripe && { stripe: payment.stripe }),
   }))
+
+/**
+ * A refund by a method that the cashier has chosen. A card refund is split among the order's Stripe payments, because
+ * Stripe refunds each charge separately. Whatever they do not cover goes to the till's card terminal.
+ */
+export function waysTo(order: Order, dueMinor: number, returned: Returned, to: RefundMethod) {
+  const cards = order.payments.filter(({ method }) => method === 'card')
+  const shares = to.method === 'card' && !to.reference ? sharesOf(order, dueMinor, returned, cards) : []
+  const parts = shares.flatMap(({ payment: { stripe }, amountMinor }) =>
+    stripe ? { to, amountMinor, stripe } : [],
+  )
+  const restMinor = dueMinor - sum(parts.map(({ amountMinor }) => amountMinor))
+  return restMinor > 0 || parts.length === 0 ? [...parts, { to, amountMinor: restMinor }] : parts
+}
 
 /** Like `waysBack`, but money that a third party holds is refunded by that party. `owed` records a share as a refund due. */
 export const waysOwed = (order: Order, dueMinor: number, returned: Returned) =>
   sharesOf(order, dueMinor, returned).map(({ payment, amountMinor }) => {
     const { refundedBy } = traitsOf(payment)
-    return { to: refundedBy ? { method: refundedBy } : wayBack(payment), amountMinor, owed: owedFor(payment) }
+    const to = refundedBy ? { method: refundedBy } : wayBack(payment)
+    return { to, amountMinor, owed: owedFor(payment), stripe: payment.stripe }
   })
 
 /** The payments that a refund draws on. */

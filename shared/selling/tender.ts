@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { amountMinor } from '../base/money'
 import { ownMethodId } from '../orders/order'
+import { stripeCharge } from '../orders/stripe-charge'
 
 /** The reference printed by a device or on a gift card. Never a payment card number. */
 const reference = z.string().trim().min(1).max(80)
@@ -27,7 +28,7 @@ export const transferTender = z.strictObject({
 /** One part of a payment. The parts add up to the amount due; excess cash is given back as change. */
 export const tender = z.union([
   z.strictObject({ method: z.literal('cash'), amountMinor, tenderedMinor: amountMinor }),
-  cardTender,
+  cardTender.extend({ stripe: stripeCharge.optional() }),
   giftTender,
   byOwnMethod.extend({ amountMinor }),
 ])

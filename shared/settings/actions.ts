@@ -52,6 +52,12 @@ export const venueActions = {
   /** Written only by releases up to 0.11.0. */
   'signing-device-set': z.object({ device: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
+  'stripe-account-set': z.object({ accountId: text.nullable() }),
+  /** The key itself is stored only on the till. */
+  'stripe-key-saved': z.object({}),
+  'payment-link-made': z.object({ number: text, amountMinor: number, currency: text }),
+  'refunds-started': z.object({ orders: number }),
+  'payment-alert-dismissed': z.object({ number: text, kind: text }),
   'public-address-set': z.object({ url: text.nullable() }),
   /** An order's documents were queued as an email. The address is stored only in the message. */
   'mail-queued': z.object({ number: text }),

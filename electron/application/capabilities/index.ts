@@ -24,12 +24,14 @@ import { notificationsCapability, notifierCapability } from '../../services/noti
 import { ordersCapability } from '../../services/orders'
 import { packsCapability } from '../../services/packs'
 import { paperCapability, type SystemPrinters } from '../../services/paper'
+import { paymentsCapability } from '../../services/payments'
 import { pickUpsCapability } from '../../services/pick-ups'
 import { promotersCapability } from '../../services/promoters'
 import { reportsCapability } from '../../services/reports'
 import { seasonsCapability } from '../../services/seasons'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../../services/selling'
 import { settingsCapability } from '../../services/settings'
+import { stripeCapability } from '../../services/stripe'
 import { tillsCapability } from '../../services/tills'
 import { usersCapability } from '../../services/users'
 import { waitingCapability, waitingFromOutsideCapability } from '../../services/waiting'
@@ -53,6 +55,7 @@ const lowerFloors = [
     expiryCapability,
     lostSalesCapability,
     paperCapability,
+    stripeCapability,
     cardsCapability,
   ],
 ] as const
@@ -74,7 +77,7 @@ export const floors = [
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
-  [waitingCapability, waitingFromOutsideCapability, accountsCapability],
+  [waitingCapability, waitingFromOutsideCapability, accountsCapability, paymentsCapability],
   [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability],
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability, donorsCapability],
 ] as const

@@ -37,7 +37,7 @@ export { keptIn } from './kept'
 export { defaultCacheDir, defaultDataDir, versionsDir } from './locations'
 export { putVenueAside } from './put-aside'
 export { type RunRecord, readRunning } from './run-record'
-export { fileSecrets, type SecretStore } from './secrets'
+export { fileSecrets, type SecretStore, unseal } from './secrets'
 export { clusterFolder, hostedFolders, lastTillFolder } from './till-folder'
 
 /** The folder belongs to this process until `release` is called or the process exits. */

@@ -84,6 +84,16 @@ export function keptIn(dataDir: string) {
         z.object({ server: mailServer, keptBy: z.enum(['system', 'file']), sealed: z.string() }).optional(),
       ),
     ),
+    /** The Stripe key, and the account that it belongs to. The key never leaves this folder, except to go to Stripe. */
+    stripeKey: orNothing(
+      keptValue(
+        join(dataDir, 'stripe-key.json'),
+        'key',
+        z
+          .object({ accountId: z.string(), keptBy: z.enum(['system', 'file']), sealed: z.string() })
+          .optional(),
+      ),
+    ),
     /** The cluster that was last compared with this terminal's journal. */
     clusterSeen: orNothing(keptValue(join(dataDir, 'cluster-seen.json'), 'clusterId', z.string())),
     /** The revision of the last erasure that was applied to this journal. */

@@ -13,3 +13,14 @@ export const fileSecrets: SecretStore = {
   seal: async text => text,
   open: async sealed => sealed,
 }
+
+/** Decrypts a stored secret. One that was encrypted by another user or on another computer is treated as not set. */
+export async function unseal(
+  stored: { keptBy: 'system' | 'file'; sealed: string } | undefined,
+  secrets: SecretStore,
+): Promise<string | undefined> {
+  if (stored?.keptBy !== 'system') return stored?.sealed
+  return (await secrets.keptBy()) === 'system'
+    ? secrets.open(stored.sealed).catch(() => undefined)
+    : undefined
+}

@@ -22,6 +22,7 @@ import { ownMethod } from '#shared/orders/own-methods'
 import { packRules } from '#shared/packs/pack'
 import { targets } from '#shared/reports/targets'
 import { chargesByProduction, fee, isItemised, tax } from '#shared/selling/charges'
+import { stripeTrouble } from '#shared/stripe/stripe'
 import { offerMinutes } from '#shared/waiting/entry'
 import { type Aggregate, aggregate, type Format } from './aggregate'
 import { formatVersions } from './format-versions'
@@ -302,6 +303,33 @@ export const config = {
     training: 'none',
     comesBack: 'newest',
     since: '0.11.0',
+  }),
+  /** The venue's Stripe account. The key is stored on each till instead of here. */
+  stripe: setting(
+    'stripe',
+    z.looseObject({ accountId: z.string(), name: z.string(), mode: z.enum(['live', 'test']) }),
+    { secrets: [], training: 'none', comesBack: 'alone', since: '0.12.0', version: formatVersions.entries },
+  ),
+  /** A restore turns this back, so that Stripe's events since the backup are read again. */
+  stripeStatus: setting(
+    'stripe-status',
+    z.looseObject({
+      /** The tills that have the key. */
+      keyAt: z.array(id),
+      /** When a till last asked Stripe for events, and why that failed if it did. */
+      checkedAt: instant.optional(),
+      trouble: stripeTrouble.optional(),
+      /** Every earlier event has been dealt with. In seconds, by Stripe's clock. */
+      readTo: z.number().int().optional(),
+    }),
+    { secrets: [], training: 'none', comesBack: 'never', since: '0.12.0' },
+  ),
+  /** When the payment test last passed against a Stripe sandbox. */
+  stripeProof: setting('stripe-proof', z.looseObject({ at: instant }), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.12.0',
   }),
   /** The kiosk's public URL for customers, without a trailing slash. */
   publicAddress: setting('public-address', z.looseObject({ url: z.string() }), {

@@ -14,6 +14,7 @@ import { mail, outbox } from './mail'
 import { closedMonth } from './months'
 import { circular, inbox, notification, told } from './notifications'
 import { blank, pack } from './packs'
+import { paymentAlert, paymentRequest, queuedRefund, refundBatch } from './payments'
 import { email, favourite, keptInvoice, purchase, user } from './people'
 import { envelope } from './pick-ups'
 import { conflict, era, handed, recovered, stamp } from './recovery'
@@ -45,6 +46,10 @@ export const keyspace = {
   keptInvoice,
   declaration,
   giftAidClaim,
+  paymentRequest,
+  queuedRefund,
+  paymentAlert,
+  refundBatch,
   pickup,
   envelope,
   rung,

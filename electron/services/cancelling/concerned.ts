@@ -16,6 +16,7 @@ import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSamePlace, isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { isRefundedBy, owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
+import { obstacleTo } from '#shared/orders/stripe-refunds'
 import { ticketIdOf } from '#shared/orders/ticket-id'
 import { waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
@@ -187,7 +188,9 @@ function rowOf(
       .map((refund): MoneyPart => {
         const { method, amountMinor, status } = refund
         if (status !== 'due') return { method, amountMinor, state: 'paid' }
-        const payer = { ...paymentBy(order, method), ...(shop && method !== 'cash' && { shop }) }
+        const payer = refund.stripe
+          ? { throughStripe: obstacleTo(order, refund.stripe) ?? ('ready' as const) }
+          : { ...paymentBy(order, method), ...(shop && method !== 'cash' && { shop }) }
         return { method: owedBy(refund), amountMinor, state: 'due', ...payer }
       }),
   ].filter(isSomething)
@@ -219,13 +222,14 @@ function rowOf(
 }
 
 /**
- * A refund does not mean that the customer has been informed if a bank or shop sent it, or if it went to the original
+ * A refund does not mean that the customer has been informed if a bank, a shop or Stripe sent it, or if it went to the original
  * gift card.
  */
 const wasPaidAtWindow = (refund: Refund): boolean =>
   refund.status !== 'due' &&
   isSomething(refund) &&
   ['cash', 'card'].includes(refund.method) &&
+  !(refund.stripe && refund.method === 'card') &&
   !keyNameOf(refund.by)
 
 /** Whether the customer returned the tickets, asked for a gift card or another date, or collected the refund. */

@@ -17,7 +17,7 @@ export const backOfPayment = ({ paymentId, amountMinor }: Payment): CardRefundTa
 
 /**
  * The card refunds recorded by the step `operationId`. Refunds with a reference are omitted: the cashier copied the
- * reference from a terminal receipt, so the card has already been refunded.
+ * reference from a terminal receipt, so the card has already been refunded. Stripe payments have their own queue.
  */
 export function moneyBackOf(order: Order, operationId: string): CardRefundTask[] {
   const paysBack = order.steps?.filter(({ action }) => isAction(action, 'paid-back')) ?? []
@@ -27,6 +27,7 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
       refund.method === 'card' &&
       refund.status !== 'due' &&
       refund.reference === undefined &&
+      !refund.stripe &&
       // A refund that was due is paid by a later step, and has that step's timestamp.
       (refund.dueSince ? refund.at === own?.at : refund.operationId === operationId),
   )
@@ -34,7 +35,9 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
   const payments = own && paysBack.length === 1 ? order.payments : []
   return [
     ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
-    ...payments.filter(({ method, status }) => method === 'card' && status === 'refunded').map(backOfPayment),
+    ...payments
+      .filter(({ method, status, stripe }) => method === 'card' && status === 'refunded' && !stripe)
+      .map(backOfPayment),
   ].filter(({ amountMinor }) => amountMinor > 0)
 }
 

@@ -7,16 +7,14 @@ import type { Order, OrderStep } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import { settingOf } from '../../data/replica'
-import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { letterParts } from './letter-parts'
-import { typedAddressOf } from './order-address'
+import { envelopeFor, typedAddressOf } from './order-address'
 import type { OrderSources } from './order-letter'
 import { mailedOrder } from './order-mail'
 import { type MailTemplate, mailKind } from './outbox'
-import { readerOf } from './readers'
 
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))
 const releasedMail = mailKind('reservation-released', mailedOrder)
@@ -27,16 +25,13 @@ const isReleasedByVenue = ({ action, by, operationId }: OrderStep) =>
 
 /** Emails an order's customer after a step that invalidates their tickets or releases their reservation. */
 export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'clock' | 'log'>) {
-  const { connection, replica, clock, log } = options
+  const { connection, replica, log } = options
 
   async function queue(order: Order, step: OrderStep) {
-    const { orderId, number, buyer: username, language } = order
+    const { orderId, number } = order
+    const message = await envelopeFor(options, order, v5(`${step.operationId} changed`, v5.URL))
+    if (!message) return
     const typed = await typedAddressOf(connection, orderId)
-    const { address, shop } = await readerOf(options, { username, address: typed, shop: order.seller })
-    if (!address) return
-    const to = username ? { username, address: typed } : { address }
-    const mailId = v5(`${step.operationId} changed`, v5.URL)
-    const message = { mailId, orderId, to, shop, language, at: instantOf(clock) }
     // Staff also use a reprint to invalidate tickets that were sent to a mistyped address.
     const hasTickets = !typed || order.moves !== undefined || !isAction(step.action, 'reprint')
     const mail = isReleasedByVenue(step)

@@ -38,7 +38,7 @@ const mailOtherDate =
 
 export { framed } from './compose'
 export { letterParts } from './letter-parts'
-export { addressOfOrder, hasBounced, typedMailsOf } from './order-address'
+export { addressOfOrder, envelopeFor, hasBounced, orderMailFor, typedMailsOf } from './order-address'
 export { type EmailContent, type MailRecipient, type MailTemplate, mailKind } from './outbox'
 export { addressFromShop, readerOf } from './readers'
 export { sendOrder, sendOrders } from './send-order'

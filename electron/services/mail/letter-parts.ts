@@ -97,6 +97,15 @@ export function letterParts(
       return sentences.length > 0 ? [sentences.join(' ')] : []
     },
 
+    /** The order's payment link, if it has one for its current balance. */
+    async paymentLink(order: Order): Promise<EmailBlock[]> {
+      const kv = await sources.connection.get(keyspace.paymentRequest.key(order.orderId))
+      const request = kv && keyspace.paymentRequest.read(kv)
+      if (!request || request.amountMinor !== restMinor(order)) return []
+      const label = mailText.letter.payOnline(format.formatMoney(request.amountMinor, request.currency))
+      return [{ link: request.url, label }, mailText.letter.afterPayingOnline]
+    },
+
     async collectCode(order: Order): Promise<EmailBlock[]> {
       await ensureCollectSecret(sources)
       return [guestMailText.collectCode, { code: collectCode(sources, order) }]

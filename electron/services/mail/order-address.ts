@@ -1,12 +1,15 @@
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines } from '#shared/orders/order-rules'
 import { allUnder } from '../../cluster/etcd/all-under'
-import type { Connection, KeyValue } from '../../cluster/etcd/model'
+import type { Connection, KeyValue, Op } from '../../cluster/etcd/model'
 import { getPrefix, maxOps, rangeAt } from '../../cluster/etcd/txn'
 import { keyspace, type StoredMail } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
 import { surelyPassedMs } from '../../terminal/trusted-date'
 import type { Uses } from '../../terminal/uses'
 import { orderIn, orderKey } from '../orders'
+import { orderMail } from './order-mail'
+import type { NewMail } from './outbox'
 import { readerOf } from './readers'
 import { forgotten, foundIn, instantAt, keptMs } from './store'
 
@@ -58,6 +61,30 @@ export async function addressOfOrder(
 ): Promise<string | undefined> {
   const address = await typedAddressOf(sources.connection, orderId)
   return (await readerOf(sources, { username, address, shop: seller })).address
+}
+
+/** Everything but the content of an automatic email about an order. Undefined if the order has no address. */
+export async function envelopeFor(
+  sources: Uses<'connection' | 'replica' | 'clock'>,
+  { orderId, buyer: username, seller, language }: Order,
+  mailId: string,
+): Promise<Omit<NewMail<never>, 'data'> | undefined> {
+  const typed = await typedAddressOf(sources.connection, orderId)
+  const { address, shop } = await readerOf(sources, { username, address: typed, shop: seller })
+  if (!address) return undefined
+  const to = username ? { username, address: typed } : { address }
+  return { mailId, orderId, to, shop, language, at: instantOf(sources.clock) }
+}
+
+/** The write that emails an order's documents, for the transaction of a step. Empty if the order has no address. */
+export async function orderMailFor(
+  sources: Uses<'connection' | 'replica' | 'clock'>,
+  order: Order,
+  mailId: string,
+): Promise<Op[]> {
+  const envelope = await envelopeFor(sources, order, mailId)
+  const { orderId, number } = order
+  return envelope ? [orderMail.queue({ ...envelope, data: { orderId, number } })] : []
 }
 
 /**

@@ -36,13 +36,14 @@ export const orderWriter = (sources: OrderSources): MailTemplate =>
     const renewed = isReserved && lines.find(({ season }) => season?.isRenewal)?.season
     const hasLostAll = order.lines.length > 0 && lines.length === 0
     const fate = stateOf(order).keepsPlacesAs === 'none' ? 'ended' : hasLostAll ? 'returned' : 'stands'
+    const link = await parts.paymentLink(order)
     return {
       subject: renewed
         ? text.renewalSubject(renewed.name)
         : text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
       body: [
         ...cancelled.map(eventId => text.cancelled(parts.title(eventId))),
-        `${renewed ? text.renewal(renewed.name) : text.order[fate](order.number)} ${text.attached(names)}`,
+        `${renewed ? text.renewal(renewed.name, link.length > 0) : text.order[fate](order.number)} ${text.attached(names)}`,
         ...(donated > 0
           ? [guestMailText.thanksForDonation(format.formatMoney(donated, order.currency))]
           : []),
@@ -52,7 +53,9 @@ export const orderWriter = (sources: OrderSources): MailTemplate =>
         ...parts.performances(lines),
         ...(hasValidTickets(order) && lines.length > 0 ? [text.atDoor] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),
-        ...(isReserved ? [...parts.terms(order), ...(await parts.collectCode(order))] : []),
+        ...(isReserved ? parts.terms(order) : []),
+        ...link,
+        ...(isReserved ? await parts.collectCode(order) : []),
         ...parts.account(order),
       ],
       async attachments() {

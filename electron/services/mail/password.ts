@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { keepsPassword, type MailServer } from '#shared/mail/mail'
 import { backgroundJob } from '../../cluster/background-job'
-import { fileSecrets, keptIn, type SecretStore } from '../../cluster/data-folder'
+import { fileSecrets, keptIn, type SecretStore, unseal } from '../../cluster/data-folder'
 import { settingOf, venueFormatVersion } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
 import type { Server } from './failures'
@@ -20,11 +20,9 @@ export function keepPassword(options: PasswordOptions) {
 
   async function open() {
     const kept = await file.read()
-    if (!kept || (kept.keptBy === 'system' && (await secrets.keptBy()) !== 'system')) return undefined
-    const keeper = kept.keptBy === 'system' ? secrets : fileSecrets
-    return { server: kept.server, password: await keeper.open(kept.sealed) }
+    const password = await unseal(kept, secrets)
+    return kept && password !== undefined ? { server: kept.server, password } : undefined
   }
-  // A password encrypted by another user or computer is treated as not set.
   let own = open().catch(() => undefined)
 
   async function typedFor(server: MailServer | undefined): Promise<string | undefined> {

@@ -32,7 +32,7 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
     payment.method === 'gift' && payment.reference === code
   const carried = earlier.refunds
     .filter(isOfCard)
-    .flatMap(refund => (refund.dueBy ? { method: owedBy(refund), amountMinor: refund.amountMinor } : []))
+    .flatMap(refund => (refund.dueBy ? { ...refund, method: owedBy(refund) } : []))
   const spent = order.payments.filter(isOfCard)
   // A card that has paid for more than the transferred amount has become an ordinary gift card.
   const spentMinor = amountOf(spent) - (isOwn ? 0 : amountOf(order.refunds.filter(isOfCard)))
@@ -40,12 +40,14 @@ async function paymentsBehind(connection: Connection, order: Order, payment: Pay
   const { payments } = isOwn ? order : await asFirstPaid(connection, earlier)
   let skipMinor = amountOf(spent.slice(0, spent.indexOf(payment)))
   let leftMinor = payment.amountMinor
-  return carried.flatMap(({ method, amountMinor: carriedMinor }, n) => {
+  return carried.flatMap(({ method, stripe, amountMinor: carriedMinor }, n) => {
     const atMostMinor = n === carried.length - 1 ? leftMinor : Math.max(0, carriedMinor - skipMinor)
     const amountMinor = Math.min(leftMinor, atMostMinor)
     skipMinor = Math.max(0, skipMinor - carriedMinor)
     leftMinor -= amountMinor
-    const first = payments.find(payment => payment.method === method && payment.status === 'captured')
+    const first = payments.find(
+      one => one.method === method && one.status === 'captured' && one.stripe?.intentId === stripe?.intentId,
+    )
     const made = first ? { ...first, reference: referenceOf(earlier, first) } : payment
     return amountMinor > 0 ? { ...made, paymentId: payment.paymentId, method, amountMinor } : []
   })

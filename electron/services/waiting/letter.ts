@@ -30,6 +30,7 @@ export const offerWriter = (sources: Uses<'connection' | 'replica' | 'clock'>): 
         ...parts.performance(eventId, lines),
         text.answerBy(parts.moment(reservedUntil)),
         text.how(guestText.waitingList.accept),
+        ...(await parts.paymentLink(order)),
         ...(link ? [{ link, label: text.toAccount }] : []),
         ...(await parts.collectCode(order)),
       ],

@@ -58,6 +58,8 @@ export interface TestTerminalOptions {
    * their postings.
    */
   version?: string
+  /** The URL of the stand-in that takes Stripe's place. */
+  stripeAt?: string
 }
 
 /** Starts a headless terminal the way the application does. It has the same capabilities as training mode. */
@@ -91,6 +93,7 @@ export async function startTerminal(
     patience: impatient,
     holdTtlMs,
     ordersAtOnce: options.ordersAtOnce,
+    stripeAt: options.stripeAt,
     ...(options.random && { random: options.random }),
   })
   let crashed = false

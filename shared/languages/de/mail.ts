@@ -161,8 +161,28 @@ export const mailText: Catalogue['mailText'] = {
     renewalMoved:
       'Ihre gewohnten Plätze sind nicht an jedem Termin frei. Dort haben Sie die nächstgelegenen, möglichst nebeneinander, wie unten angegeben.',
     renewalSubject: name => `Ihre Plätze für ${name}`,
-    renewal: name =>
-      `Wir halten Ihre Plätze für ${name} frei. Zum Verlängern nennen Sie an der Kasse Ihren Namen und bezahlen.`,
+    renewal: (name, hasLink) =>
+      `Wir halten Ihre Plätze für ${name} frei. Zum Verlängern ${hasLink ? 'bezahlen Sie online oder an der Kasse' : 'nennen Sie an der Kasse Ihren Namen und bezahlen'}.`,
+    payOnline: amount => `${amount} mit Karte bezahlen`,
+    afterPayingOnline: 'Sobald wir Ihre Zahlung bestätigt haben, erhalten Sie eine E-Mail.',
+    stripePage: {
+      order: number => `Auftrag ${number}`,
+      beforePaying: 'Ihre Karte wird erst belastet, wenn die Kasse Ihren Auftrag bestätigt hat.',
+      afterPaying:
+        'Vielen Dank. Tickets und Beleg folgen per E-Mail. Ist die Kasse geschlossen, kann das dauern, bis sie wieder öffnet.',
+      closed:
+        'Dieser Link wurde schon verwendet oder gilt nicht mehr. Bitte sehen Sie in Ihren E-Mails nach oder fragen Sie an der Kasse.',
+    },
+    notTaken: {
+      subject: number => `Ihre Karte wurde nicht belastet (${number})`,
+      says: (amount, number) =>
+        `Wir konnten Ihre Online-Zahlung über ${amount} für den Auftrag ${number} nicht annehmen und haben nichts abgebucht. Ihre Bank zeigt den Betrag vielleicht noch einige Tage als vorgemerkt an.`,
+      order: {
+        paid: 'Ihr Auftrag war bereits bezahlt. Sie müssen nichts weiter tun.',
+        open: 'Ihr Auftrag ist noch nicht bezahlt. Wenn Sie keinen neuen Zahlungslink erhalten, fragen Sie bitte an der Kasse.',
+        ended: 'Diese Plätze sind leider nicht mehr für Sie reserviert.',
+      },
+    },
     atDoor: 'Zeigen Sie die Tickets am Einlass auf dem Handy oder auf Papier. Jedes Ticket gilt einmal.',
     moved: 'Einige Ihrer Plätze haben sich geändert. Ihre bisherigen Tickets dafür bleiben gültig.',
     replaced: {

@@ -170,8 +170,28 @@ export const mailText = {
     renewalMoved:
       'Your usual seats are not available on every date. On those dates we have given you the nearest seats, together where possible, as shown below.',
     renewalSubject: (name: string) => `Your seats for ${name}`,
-    renewal: (name: string) =>
-      `We are holding your seats for ${name}. To renew, please give your name at the box office and pay for them.`,
+    renewal: (name: string, hasLink: boolean) =>
+      `We are holding your seats for ${name}. To renew, please ${hasLink ? 'pay online or at the box office' : 'give your name at the box office and pay for them'}.`,
+    payOnline: (amount: string) => `Pay ${amount} by card`,
+    afterPayingOnline: 'We will email you as soon as we have confirmed your payment.',
+    stripePage: {
+      order: (number: string) => `Order ${number}`,
+      beforePaying: 'Your card is charged only when the box office has confirmed your order.',
+      afterPaying:
+        'Thank you. Your tickets and receipt will follow by email. If the box office is closed, they may not arrive until it opens.',
+      closed:
+        'This link has already been used or is no longer valid. Please check your email, or contact the box office.',
+    },
+    notTaken: {
+      subject: (number: string) => `Your card has not been charged (${number})`,
+      says: (amount: string, number: string) =>
+        `We could not accept your online payment of ${amount} for order ${number}, so we have not taken it. Your bank may show the amount as pending for a few days.`,
+      order: {
+        paid: 'Your order had already been paid for, so there is nothing more to do.',
+        open: 'Your order is still unpaid. If you do not receive a new payment link, please contact the box office.',
+        ended: 'We are sorry that these tickets are no longer reserved for you.',
+      },
+    },
     atDoor:
       'Please show your tickets at the door, on your phone or on paper. Each ticket can be used only once.',
     moved: 'Some of your seats have changed. Your existing tickets are still valid for the new seats.',

@@ -230,6 +230,7 @@ export class OrderBook {
         const isSame =
           paid &&
           isRefundedBy(paid, owedBy(refund)) &&
+          (refund.method !== 'card' || !refund.stripe || refund.stripe.intentId === paid.stripe?.intentId) &&
           (paid.method !== 'gift' || paid.reference === refund.reference)
         return isSame ? limit(paymentId) : 0
       }

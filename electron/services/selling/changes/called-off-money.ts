@@ -82,7 +82,11 @@ export const paidByBankPlan =
     const due = requireSome(
       order,
       dueCalledOff(order).filter(
-        refund => lostIn.includes(owedIn(refund)) && !traitsOf(refund).isInDrawer && !isThirdParty(refund),
+        refund =>
+          lostIn.includes(owedIn(refund)) &&
+          !traitsOf(refund).isInDrawer &&
+          !isThirdParty(refund) &&
+          !refund.stripe,
       ),
     )
     const paid = paying(order, due, refund => asPaid(refund, by, numbers, { method: 'transfer', reference }))

@@ -22,12 +22,16 @@ export type CardPaymentResolution = {
   outcome: 'charged' | 'not-charged' | 'refund-due'
   reference?: string | undefined
   cardLastFour?: string | undefined
-} & ({ by: 'device' } | { by: 'supervisor'; reason: string })
+  stripe?: Payment['stripe']
+} & ({ by: 'device' | 'stripe' } | { by: 'supervisor'; reason: string })
 
-/** The order's pending card payment. @throws Refusal `ORDER_IS` unless that payment is `paymentId` */
-function requireOpen(order: Order, paymentId: string): Payment {
+/**
+ * The order's pending card payment.
+ * @throws Refusal `ORDER_IS` unless that payment is `paymentId`, or if a device reports on an online payment
+ */
+function requireOpen(order: Order, paymentId: string, by: CardPaymentResolution['by'] = 'device'): Payment {
   const card = openCard(order)
-  if (card?.paymentId !== paymentId)
+  if (card?.paymentId !== paymentId || (card.stripe && by === 'device'))
     throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
   return card
 }
@@ -92,11 +96,15 @@ export function settlePaymentPlan(
   step: { terminalId: string; word: CardPaymentResolution },
 ): PlanStep {
   const { terminalId, word } = step
-  const { outcome, reference, cardLastFour, by } = word
-  const printed = { ...(reference && { reference }), ...(cardLastFour && { cardLastFour }) }
+  const { outcome, reference, cardLastFour, stripe, by } = word
+  const printed = {
+    ...(reference && { reference }),
+    ...(cardLastFour && { cardLastFour }),
+    ...(stripe && { stripe }),
+  }
   const lastWord = { by, ...('reason' in word && { reason: word.reason }) }
   return async (order, numbers) => {
-    const card = requireOpen(order, word.paymentId)
+    const card = requireOpen(order, word.paymentId, by)
     // A charge counts on the day that it is confirmed, like its posting.
     const settled: Payment = { ...card, ...printed, ...(outcome !== 'not-charged' && { at: numbers.at }) }
     const withCard = (after: Payment) => order.payments.map(payment => (payment === card ? after : payment))

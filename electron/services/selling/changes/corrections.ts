@@ -1,7 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Order, OwnMethodId, Payment } from '#shared/orders/order'
 import { type OwnMethod, withMethodCopied } from '#shared/orders/own-methods'
-import { owedFor, traitsOf } from '#shared/orders/payment-methods'
+import { canBeCorrected, owedFor } from '#shared/orders/payment-methods'
 import { dueFor, isLateCorrection } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { AgoMs } from '../../settings'
@@ -25,7 +25,7 @@ export function correctPaymentPlan(
 ): PlanStep {
   const { paymentId, method, reference, agoMs, voidWithinMs } = step
   return (order, { operationId }) => {
-    const payment = correctable(order, step, paid => traitsOf(paid).isCorrectable)
+    const payment = correctable(order, step, canBeCorrected)
     const {
       tenderedMinor: _cash,
       roundingMinor,

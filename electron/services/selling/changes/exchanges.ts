@@ -6,7 +6,6 @@ import { withEntries, withTicketIds } from '#shared/orders/entries/index'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
 import { doorIdOf, inPairs, succeeding } from '#shared/orders/ticket-id'
-import { waysBack } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
 import { besideCards } from '#shared/seasons/card'
 import { extrasToday } from '#shared/selling/charges'
@@ -14,12 +13,12 @@ import type { Connection } from '../../../cluster/etcd/model'
 import { remove } from '../../../cluster/etcd/txn'
 import { keyspace } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
-import { asFirstPaid, writeOrder } from '../../orders'
+import { writeOrder } from '../../orders'
 import type { OpenBasket, OpenBaskets } from '../baskets/open-basket'
 import type { Seller } from '../seller'
 import { withoutAsked } from './asked-cards'
 import { giftsSpent } from './gifts'
-import { creditOf, placeOf, refundsOf, requireKept, requireLeft } from './refunds'
+import { creditOf, placeOf, refundsOf, requireKept, requireLeft, waysOf } from './refunds'
 import { withHigherIssue, withNewPaper } from './reissue'
 import { isDone, type Other, orderKey, type PlanStep, requireAllowed } from './step-plan'
 import { chargesFor } from './tax-kind'
@@ -83,11 +82,7 @@ export function exchangePlan(
     }
     const backMinor = -differenceMinor
     const back =
-      backMinor <= 0
-        ? []
-        : to
-          ? [{ to, amountMinor: backMinor }]
-          : waysBack(await asFirstPaid(connection, order), backMinor, { lines: given, isExchange: true })
+      backMinor <= 0 ? [] : await waysOf(connection, order, backMinor, { lines: given, isExchange: true }, to)
     next.refunds = [...order.refunds, ...refundsOf(back, [], { by, numbers })]
     return {
       order: next,

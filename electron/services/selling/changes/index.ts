@@ -25,7 +25,7 @@ import {
   toGiftCardPlan,
 } from './called-off-money'
 import { cancelledEventPlan, giveUpPlan } from './cancelled-events'
-import { payInsteadPlan, settlePaymentPlan } from './card-payments'
+import { type CardPaymentResolution, payInsteadPlan, settlePaymentPlan } from './card-payments'
 import { createOrderChanger, type OrderChanger } from './change-order'
 import { changeReservationPlan } from './changed-reservations'
 import { correctPaymentPlan, correctTenderedPlan } from './corrections'
@@ -38,7 +38,14 @@ import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
 import { collectPlan, extendPlan, type ReleaseReason, releasePlan } from './reservations'
-import type { PlanStep } from './step-plan'
+import type { PlanStep, StepPlan } from './step-plan'
+import {
+  notePaymentPlan,
+  refundedByStripePlan,
+  refundFailedPlan,
+  refundThroughStripePlan,
+  type StripeFacts,
+} from './stripe-payments'
 import type { CollectionTender } from './tenders'
 
 export type { CollectionTender, RefundMethod } from './tenders'
@@ -52,6 +59,8 @@ type ServedOtherwise =
   | 'releaseReservation'
   | 'splitReservation'
   | 'settleStep'
+
+type WithWrites = StepId & Pick<StepPlan, 'also'>
 
 /** All changes to an existing order. Each is one transaction, applied exactly once. */
 export interface OrderChanges
@@ -73,6 +82,12 @@ export interface OrderChanges
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, without waiting for a device. */
   collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
+  /** Like `settlePayment`, with the result that Stripe has reported. */
+  settleStripePayment(by: Approved, step: WithWrites & CardPaymentResolution): Promise<Order>
+  notePayment(by: Approved, step: WithWrites & { facts: StripeFacts }): Promise<Order>
+  refundThroughStripe(by: Approved, step: StepId & { lostIn(order: Order): string[] }): Promise<Order>
+  refundedByStripe(by: Approved, step: StepId & { refundId: string }): Promise<Order>
+  refundFailed(by: Approved, step: WithWrites & { refundId: string }): Promise<Order>
   /** Increments the issue number of reprinted tickets. */
   reissue(by: Approved, step: StepId & { places: readonly Place[] }): Promise<Order>
   /** Determines a step's final outcome. Returns the updated order, or undefined if the step can never be applied. */
@@ -103,6 +118,10 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     }
   const change = (name: StepName, by: Approved, step: StepId, plan: PlanStep, more?: StepExtras) =>
     orders.change(by, step, { name, plan }).then(told(step, more))
+  const changeWithWrites = (name: StepName, by: Approved, step: WithWrites, plan: PlanStep) =>
+    change(name, by, step, async (...planned) => ({ ...(await plan(...planned)), also: step.also }), {
+      isUnattended: true,
+    })
   const changeWithBasket = (
     name: StepName,
     by: Approved,
@@ -192,6 +211,13 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     payInstead: (by, step) =>
       change('card-replaced', by, step, payInsteadPlan(connection, { ...step, terminalId })),
     paidBack: (by, step) => change('paid-back', by, step, paidBackPlan(connection, by, step)),
+    settleStripePayment: (by, step) =>
+      changeWithWrites('card-charged', by, step, settlePaymentPlan(connection, { word: step, terminalId })),
+    notePayment: (by, step) => changeWithWrites('payment-noted', by, step, notePaymentPlan(step.facts)),
+    refundThroughStripe: (by, step) =>
+      changeWithWrites('paid-back', by, step, refundThroughStripePlan(by, step.lostIn)),
+    refundedByStripe: (by, step) => change('paid-back', by, step, refundedByStripePlan(by, step)),
+    refundFailed: (by, step) => changeWithWrites('refund-failed', by, step, refundFailedPlan(by, step)),
     reissue: (by, step) => change('reprint', by, step, reissuePlan(step)),
     settleStep: step => orders.settle(step).then(order => order && told(step)(order)),
     async recoverSteps() {

@@ -8,7 +8,7 @@ import type { PlanStep } from './step-plan'
 import type { RefundMethod } from './tenders'
 
 /**
- * Records that refunds due have been paid. If `only` names a step, just that step's card refunds are recorded.
+ * Records that refunds due have been paid. If `only` names a step, just that step's card terminal refunds are recorded.
  *
  * If `only` is the order's own id, it selects the card charges for a sale that was never completed, which are always
  * refunded to the card. Other refunds use the method `to`, if given. `onlyBefore` limits `to` to refunds whose
@@ -23,8 +23,8 @@ export function paidBackPlan(
     onlyBefore,
   }: { only?: string | undefined; to?: RefundMethod | undefined; onlyBefore?: boolean | undefined },
 ): PlanStep {
-  const isMeant = ({ status, method, operationId }: Refund) =>
-    status === 'due' && (!only || (operationId === only && method === 'card'))
+  const isMeant = ({ status, method, operationId, stripe }: Refund) =>
+    status === 'due' && (!only || (operationId === only && method === 'card' && !stripe))
   return async (order, numbers) => {
     const charged = order.payments.filter(
       ({ status }) => status === 'refund-due' && (only ?? order.orderId) === order.orderId,

@@ -5,7 +5,8 @@ import { depositedMinor } from '#shared/orders/deposits'
 import type { GoodsLine, Order, Place, Refund, TicketLine } from '#shared/orders/order'
 import { goodsMinor, isSamePlace, keptLines, refundableMinor } from '#shared/orders/order-rules'
 import { canBeVoided, heldByThirdPartyMinor, thirdPartyOf, traitsOf } from '#shared/orders/payment-methods'
-import { wayBack, waysBack, waysOwed } from '#shared/orders/way-back'
+import type { StripeCharge } from '#shared/orders/stripe-charge'
+import { type Returned, wayBack, waysBack, waysOwed, waysTo } from '#shared/orders/way-back'
 import type { Connection } from '../../../cluster/etcd/model'
 import { asFirstPaid } from '../../orders'
 import type { AgoMs } from '../../settings'
@@ -13,6 +14,12 @@ import type { Seller } from '../seller'
 import { giftMoves } from './gifts'
 import type { PlanStep, StepNumbers, StepPlan } from './step-plan'
 import type { RefundMethod } from './tenders'
+
+interface RefundPart {
+  to: RefundMethod
+  amountMinor: number
+  stripe?: StripeCharge | undefined
+}
 
 /** The order's tickets for these places. @throws Refusal `NOT_ITS_TICKETS` if the order has no current ticket for a place */
 export function requireKept(order: Order, places: readonly Place[]): TicketLine[] {
@@ -85,9 +92,7 @@ export function refundPlan(
     const back =
       to && to.method === thirdPartyOf(order)
         ? waysOwed(order, amountMinor, returned)
-        : to
-          ? [{ to, amountMinor }]
-          : waysBack(await asFirstPaid(connection, order), amountMinor, returned)
+        : await waysOf(connection, order, amountMinor, returned, to)
     const refunds = [...order.refunds, ...refundsOf(back, lines, { by, reason, numbers })]
     const method = back.length === 1 && { method: back[0]?.to.method }
     return {
@@ -97,6 +102,18 @@ export function refundPlan(
       others: await creditOf(connection, order, back),
     }
   }
+}
+
+/** How a refund is paid: by the method `to`, or else to the payments that funded what is being returned. */
+export async function waysOf(
+  connection: Connection,
+  order: Order,
+  amountMinor: number,
+  returned: Returned,
+  to: RefundMethod | undefined,
+): Promise<RefundPart[]> {
+  const paid = await asFirstPaid(connection, order)
+  return to ? waysTo(paid, amountMinor, returned, to) : waysBack(paid, amountMinor, returned)
 }
 
 /** Voids a sale as if it had never been made. Every payment is refunded to its original method. */
@@ -123,7 +140,8 @@ export function voidPlan(
       const to = wayBack(payment)
       // The customer gets their own cheque or voucher back.
       const handedBack = traitsOf(to).isRefundedByHand && { reference: payment.reference }
-      return { to: { ...to, ...handedBack, ...onPaper }, amountMinor: payment.amountMinor }
+      const { amountMinor, stripe } = payment
+      return { to: { ...to, ...handedBack, ...onPaper }, amountMinor, stripe }
     })
     const refunds = isDueBack
       ? order.refunds.map(due => ({ ...asPaid(due, by, numbers), reason }))
@@ -144,7 +162,7 @@ export function voidPlan(
 
 /** Builds one refund per method, and lists the tickets on the first. A reference means that the refund was already made. */
 export function refundsOf(
-  back: readonly { to: RefundMethod; amountMinor: number }[],
+  back: readonly RefundPart[],
   lines: readonly TicketLine[],
   {
     by,
@@ -156,13 +174,14 @@ export function refundsOf(
   const { operationId } = numbers
   const isByHand = (to: RefundMethod) =>
     to.method === 'card' ? by.refundsByHand : traitsOf(to).isRefundedByHand && !isVoid
-  return back.map(({ to, amountMinor }, n) => ({
+  return back.map(({ to, amountMinor, stripe }, n) => ({
     refundId: `${operationId}.${n + 1}`,
     operationId,
     amountMinor,
     by: by.username,
     lines: n === 0 ? lines.map(placeOf) : [],
-    ...(isByHand(to) && !('reference' in to && to.reference) && amountMinor > 0
+    ...(stripe && { stripe }),
+    ...((stripe ? stripe.isInterac : isByHand(to)) && !('reference' in to && to.reference) && amountMinor > 0
       ? { method: to.method, status: 'due' as const, at: numbers.at }
       : moneyBack(to, numbers)),
     ...(reason && { reason }),
@@ -213,4 +232,6 @@ export const asPaid = (refund: Refund, by: Seller, numbers: StepNumbers, to?: Re
   by: by.username,
   ...(to && moneyBack(to, numbers)),
   ...(to && to.method !== refund.method && { dueBy: refund.method }),
+  // A card terminal's reference means that the card has already been refunded there.
+  ...(refund.stripe && to?.method === 'card' && to.reference && { stripe: undefined }),
 })

@@ -5,6 +5,7 @@ import type { Order } from '#shared/orders/order'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { chargedGoods } from '#shared/selling/charges'
 import type { Connection } from '../../../cluster/etcd/model'
+import { keyspace } from '../../../data/keyspace'
 import type { Uses } from '../../../terminal/uses'
 import { goodsOf } from '../sales/goods'
 import type { Seller } from '../seller'
@@ -12,7 +13,7 @@ import { captured, paidOr, waitingOrSold } from './card-payments'
 import { withDepositsBack } from './deposits'
 import { giftsSpent } from './gifts'
 import { requireNoInvoice } from './invoices'
-import type { PlanStep } from './step-plan'
+import type { Other, PlanStep } from './step-plan'
 import { chargesFor } from './tax-kind'
 import { type CollectionTender, paymentsOf, requirePaid } from './tenders'
 
@@ -85,15 +86,29 @@ export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string 
 
 /**
  * Releases a reservation and frees its places. Its deposits become refunds due.
- * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has since been extended or received a deposit
+ * @throws Refusal `EDITED_MEANWHILE` if an expired reservation has since been extended, or has a deposit or a payment link
  */
 export function releasePlan(connection: Connection, by: Seller, step: ReleaseReason): PlanStep {
   return async (order, numbers) => {
     requireNoInvoice(order)
     if (step.why === 'expired' && (order.reservedUntil !== step.until || depositedMinor(order) > 0))
       throw new Refusal('EDITED_MEANWHILE', { what: order.number })
+    const { others = [], ...back } = await withDepositsBack(
+      connection,
+      by,
+      { ...order, status: 'released' },
+      numbers,
+    )
+    // The customer may have paid. The link's key is removed only after Stripe has been asked.
+    const noLink: Other = {
+      key: keyspace.paymentRequest.key(order.orderId),
+      modRevision: 0,
+      ops: [],
+      refused: () => new Refusal('EDITED_MEANWHILE', { what: order.number }),
+    }
     return {
-      ...(await withDepositsBack(connection, by, { ...order, status: 'released' }, numbers)),
+      ...back,
+      others: step.why === 'expired' ? [...others, noLink] : others,
       action: `reservation-${step.why}`,
       detail: { why: step.why },
     }

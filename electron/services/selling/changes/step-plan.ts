@@ -18,8 +18,12 @@ export type StepPlan = AuditAction<StepName & OrderActionName> & {
   corrects?: Payment
   /** Whether cash will be taken after this step's card is charged, in which case a shift must already be open. */
   isCashNext?: boolean | undefined
+  /** Stripe has already made the refund that the step records, so it must not be sent. */
+  isRefundMade?: boolean
   /** Other keys that must be unchanged, and the writes to them. */
   others?: Other[]
+  /** Further writes that must happen together with the step, such as queueing an email. */
+  also?: readonly Op[] | undefined
 }
 
 /** A key that a step compares in addition to its order, such as a basket, a gift card or another order. */

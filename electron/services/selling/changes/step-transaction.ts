@@ -33,6 +33,7 @@ import {
   type StepNumbers,
   type StepPlan,
 } from './step-plan'
+import { queuedRefunds } from './stripe-payments'
 import { vouchersFreed } from './vouchers'
 
 type Planning = Uses<'replica' | 'connection' | 'terminalId' | 'clock' | 'auditLog'> & PostingOptions
@@ -125,7 +126,9 @@ export async function planned(
   const saleSummary = step.isUnattended
     ? undefined
     : summaryOfStep(withEventsNow(options.replica.state, before.order), order, step.action)
-  const made = txnOf(options, before, latest, sequences, { ...entry, posting }, { order, others, compare })
+  const queued = step.isRefundMade ? [] : queuedRefunds(before.order, order, { terminalId, at })
+  const writes = { order, others, compare, also: [...queued, ...(step.also ?? [])] }
+  const made = txnOf(options, before, latest, sequences, { ...entry, posting }, writes)
   return { order, deal: saleSummary, others, ...made }
 }
 
@@ -170,9 +173,9 @@ function txnOf(
   latest: SequencesSnapshot,
   numbered: Sequences,
   entry: AuditLogEntry,
-  step: Pick<StepPlan, 'order' | 'others'> & { compare: Compare[] },
+  step: Pick<StepPlan, 'order' | 'others' | 'also'> & { compare: Compare[] },
 ) {
-  const { order, others = [], compare } = step
+  const { order, others = [], also = [], compare } = step
   const { key, modRevision } = before.kv
   const { ops, sequences } = auditLog.record(numbered, entry)
   const txn: Txn = packed({
@@ -182,7 +185,12 @@ function txnOf(
       ...others.map(other => unchanged(other.key, other.modRevision)),
       ...compare,
     ],
-    success: merged([...writeOrder(before.order, order), ...others.flatMap(other => other.ops), ...ops]),
+    success: merged([
+      ...writeOrder(before.order, order),
+      ...others.flatMap(other => other.ops),
+      ...also,
+      ...ops,
+    ]),
     failure: [get(key), get(auditLog.key), ...others.map(other => get(other.key))],
   })
   return { txn, sequences }

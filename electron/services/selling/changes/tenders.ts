@@ -39,10 +39,11 @@ export function paymentsOf(
     const kept = { paymentId: `${prefix}.${n + 1}`, method, amountMinor, ...stands }
     if (tender.method === 'cash') return { ...kept, tenderedMinor: tender.tenderedMinor }
     if (tender.method === 'gift') return { ...kept, reference: tender.code }
-    const { reference, cardLastFour } = { cardLastFour: undefined, ...tender }
+    const { reference, cardLastFour, stripe } = { cardLastFour: undefined, stripe: undefined, ...tender }
     return {
       ...kept,
-      ...(method === 'card' && askedAt && { askedAt }),
+      // A card that Stripe has already authorised needs no device.
+      ...(stripe ? { stripe } : method === 'card' && askedAt && { askedAt }),
       ...(reference && { reference }),
       ...(cardLastFour && { cardLastFour }),
     }

@@ -4,7 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
 import type { OverduePlace, PlaceSelection, Released } from '#shared/selling/contract'
 import { keyspace } from '../../../data/keyspace'
-import { locksIn } from '../../../data/replica'
+import { keptOf, locksIn } from '../../../data/replica'
 import { reservationClockMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
 import { readEntries } from '../../orders'
@@ -58,11 +58,13 @@ export function createOverdue(options: OverdueOptions): Overdue {
     const nowMs = reservationClockMs(options)
     for (const key of read.keys()) if (!reservations.has(key)) read.delete(key)
     const isOver = (until: string) => Date.parse(until) <= nowMs
-    // A locked reservation may have been paid.
+    // A reservation that is locked or has a payment link may have been paid.
     const locks = locksIn(replica.state)
+    const requests = keptOf(replica.state, keyspace.paymentRequest).values()
+    const linked = new Set([...requests].map(({ orderId }) => keyspace.order.key(orderId)))
     // For some reservations the replica has only the claims, not the deadline.
     const perhaps = [...reservations].filter(
-      ([key, known]) => !locks.has(key) && (!known || isOver(known.until)),
+      ([key, known]) => !locks.has(key) && !linked.has(key) && (!known || isOver(known.until)),
     )
     const unread = perhaps.filter(
       ([key, known]) => read.get(key)?.modRevision !== known?.modRevision || !read.has(key),

@@ -1,7 +1,3 @@
-import type Stripe from 'stripe'
-
-export const apiVersion: Stripe.LatestApiVersion = '2026-12-16.endive'
-
 export interface Answer {
   status: number
   body: string

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import type Stripe from 'stripe'
-import { type Answer, ApiError, answerOf, apiVersion } from './answers'
+import { apiVersion } from '#shared/stripe/stripe'
+import { type Answer, ApiError, answerOf } from './answers'
 import { checkoutRoutes } from './checkout'
 import { authorise, type Key } from './keys'
 import { currency, type Fields, listOf, optionalText, text } from './parameters'

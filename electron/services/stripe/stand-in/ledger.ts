@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
-import { type Answer, ApiError, apiVersion } from './answers'
+import { apiVersion } from '#shared/stripe/stripe'
+import { type Answer, ApiError } from './answers'
 import type {
   Charge,
   Dispute,

@@ -215,6 +215,8 @@ export const ordersText: Catalogue['ordersText'] = {
     refund: 'Erstattet',
     'paid-back': 'Ausgezahlt',
     'credit-returned': 'Guthaben zurückgebucht',
+    'refund-failed': 'Erstattung auf die Karte fehlgeschlagen',
+    'payment-noted': 'Zahlung von Stripe aktualisiert',
     exchange: 'Umgetauscht',
     'card-asked': 'Kartenzahlung der Differenz begonnen',
     'card-not-charged': 'Karte nicht belastet: nichts umgetauscht',

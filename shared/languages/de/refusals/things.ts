@@ -6,6 +6,7 @@ export const thing: Catalogue['messages']['thing'] = {
   retention: 'Aufbewahrung',
   window: 'Publikumsfenster',
   mailServer: 'Mailserver',
+  stripe: 'Stripe-Konto',
   languages: 'Sprachen',
   country: 'Land',
   sellingRules: 'Verkaufsregeln',

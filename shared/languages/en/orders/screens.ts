@@ -230,6 +230,8 @@ export const ordersText = {
     refund: 'Refunded',
     'paid-back': 'Refund paid',
     'credit-returned': 'Gift card credit returned',
+    'refund-failed': 'Card refund failed',
+    'payment-noted': 'Payment updated by Stripe',
     exchange: 'Exchanged',
     'card-asked': 'Card payment started for the difference',
     'card-not-charged': 'Card not charged, exchange not completed',

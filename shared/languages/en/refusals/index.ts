@@ -15,6 +15,7 @@ import { paperSentences } from './paper'
 import { reportSentences } from './reports'
 import { seasonSentences } from './seasons'
 import { sellingSentences } from './selling'
+import { stripeSentences } from './stripe'
 import { accessSentences } from './users'
 import { waitingSentences } from './waiting'
 
@@ -36,4 +37,5 @@ export const refusalText: RefusalTexts<typeof refusals> = {
   ...sellingSentences,
   ...waitingSentences,
   ...seasonSentences,
+  ...stripeSentences,
 }

@@ -5,6 +5,7 @@ export const thing = {
   retention: 'retention',
   window: 'kiosk',
   mailServer: 'mail server',
+  stripe: 'Stripe account',
   languages: 'languages',
   country: 'country',
   sellingRules: 'sales rules',

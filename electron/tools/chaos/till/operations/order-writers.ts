@@ -27,6 +27,7 @@ type WritesElsewhere =
   | 'blocks.unblockIntoBasket'
   | 'cancelling.markRung'
   | 'mail.send'
+  | `payments.${'emailLink' | 'refundPerformance'}`
 
 /** These write orders without naming them. */
 type Indirect =

@@ -1,0 +1,42 @@
+import type Stripe from 'stripe'
+import { z } from 'zod'
+import { id } from '#shared/base/ids'
+import { amountMinor, currency } from '#shared/base/money'
+import { catalogueFor } from '#shared/languages/all'
+import type { Order } from '#shared/orders/order'
+import { stateOf } from '#shared/orders/order-states'
+import { fromStripeAmount } from '#shared/stripe/stripe'
+import type { Op } from '../../cluster/etcd/model'
+import { envelopeFor, letterParts, type MailTemplate, mailKind } from '../mail'
+import { readOrder } from '../orders'
+import { idFor, type PaymentParts } from './parts'
+
+const notTakenMail = mailKind('payment-not-taken', z.looseObject({ orderId: id, amountMinor, currency }))
+
+/** Tells the customer that an authorised payment was cancelled. Empty if the order has no email address. */
+export async function notTakenMailFor(
+  parts: PaymentParts,
+  order: Order,
+  intent: Stripe.PaymentIntent,
+): Promise<Op[]> {
+  const envelope = await envelopeFor(parts, order, idFor(intent.id, 'not taken'))
+  const data = { orderId: order.orderId, ...fromStripeAmount(intent) }
+  return envelope ? [notTakenMail.queue({ ...envelope, data })] : []
+}
+
+export const notTakenWriter = (parts: PaymentParts): MailTemplate =>
+  notTakenMail.writer(async ({ orderId, amountMinor, currency }, reader) => {
+    const order = await readOrder(parts.connection, orderId)
+    const { mailText, format } = catalogueFor(reader)
+    const text = mailText.letter.notTaken
+    const { owes, keepsPlacesAs } = stateOf(order)
+    const fate = keepsPlacesAs === 'none' ? 'ended' : owes && order.status !== 'paying' ? 'open' : 'paid'
+    return {
+      subject: text.subject(order.number),
+      body: [
+        text.says(format.formatMoney(amountMinor, currency), order.number),
+        text.order[fate],
+        ...letterParts(parts, reader).performances(order.lines),
+      ],
+    }
+  })

@@ -1,0 +1,112 @@
+import type Stripe from 'stripe'
+import { isRefusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
+import { stripeRefundsOf } from '#shared/orders/stripe-refunds'
+import type { QueuedRefund } from '#shared/payments/payments'
+import { toStripeAmount } from '#shared/stripe/stripe'
+import { put, remove, unchanged } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
+import { isRejected, venueMarkOf } from '../stripe'
+import { raising } from './alerts'
+import { automatic, findOrder, idFor, type PaymentParts } from './parts'
+
+const { queuedRefund } = keyspace
+type OwnRefund = Pick<QueuedRefund, 'orderId' | 'refundId' | 'intentId' | 'amountMinor'>
+
+export const hasFailed = ({ status }: Stripe.Refund): boolean => status === 'failed' || status === 'canceled'
+
+/**
+ * Brings an order and the queue up to date with one of Stripe's refunds.
+ * @returns the order that records the refund, or undefined if none does
+ */
+export async function recordRefund(
+  parts: PaymentParts,
+  intentId: string,
+  refund: Stripe.Refund,
+): Promise<Order | undefined> {
+  const order = await findOrder(parts, refund.metadata?.order)
+  const own =
+    order &&
+    stripeRefundsOf(order).find(one => one.refundId === refund.metadata?.refund && one.intentId === intentId)
+  if (!own) return undefined
+  const { orderId } = order
+  const { refundId } = own
+  if (hasFailed(refund)) {
+    if (!own.isDue) await makeDueAgain(parts, { ...own, orderId }, refund.failure_reason)
+    return order
+  }
+  // An Interac refund whose till stopped, or a refund whose step was lost in a restore.
+  if (own.isDue)
+    await (await parts.steps())
+      .refundedByStripe(automatic(parts), { orderId, operationId: idFor(refund.id), refundId })
+      .catch(unlessDoneAlready)
+  const kv = await parts.connection.get(queuedRefund.key(orderId, refundId))
+  if (!kv) return order
+  const waitsFor = refund.pending_reason === 'insufficient_funds' ? 'funds' : 'stripe'
+  const write =
+    refund.status === 'succeeded'
+      ? remove(kv.key)
+      : put(kv.key, queuedRefund.encode({ ...queuedRefund.edit(kv), waitsFor }))
+  await parts.connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success: [write] })
+  return order
+}
+
+/**
+ * Sends a refund that Stripe does not have yet. Its idempotency key never changes, so two tills that send it at once make
+ * one refund. After status 500, Stripe repeats that error for up to a day, and the refund stays queued until then.
+ */
+export async function sendRefund(parts: PaymentParts, queued: QueuedRefund): Promise<void> {
+  const { orderId, refundId, intentId, amountMinor, currency } = queued
+  const wanted = {
+    payment_intent: intentId,
+    amount: toStripeAmount(amountMinor, currency).amount,
+    metadata: { venue: venueMarkOf(parts.replica.state), order: orderId, refund: refundId },
+  }
+  try {
+    const idempotencyKey = idFor(orderId, refundId)
+    await recordRefund(
+      parts,
+      intentId,
+      await parts.stripe.call(api => api.refunds.create(wanted, { idempotencyKey })),
+    )
+  } catch (error) {
+    if (!isRejected(error)) throw error
+    await makeDueAgain(parts, queued, error.data.code ?? error.data.message)
+  }
+}
+
+/** Takes a refund off the queue, makes it due again and tells a manager, in one transaction. */
+export async function makeDueAgain(
+  parts: PaymentParts,
+  refund: OwnRefund,
+  reason: string | undefined,
+): Promise<void> {
+  const { orderId, refundId, intentId, amountMinor } = refund
+  const dequeue = remove(queuedRefund.key(orderId, refundId))
+  const order = await findOrder(parts, orderId)
+  if (order) {
+    const { number, currency } = order
+    const alert = raising(parts, {
+      kind: 'refund-failed',
+      intentId,
+      orderId,
+      number,
+      amountMinor,
+      currency,
+      reason,
+    })
+    const step = {
+      orderId,
+      operationId: idFor(orderId, refundId, 'failed'),
+      refundId,
+      also: [dequeue, alert],
+    }
+    await (await parts.steps()).refundFailed(automatic(parts), step).catch(unlessDoneAlready)
+  }
+  // A restore can bring back the queue's entry for a refund that has already been made due again.
+  await parts.connection.txn({ compare: [], success: [dequeue] })
+}
+
+function unlessDoneAlready(error: unknown): void {
+  if (!isRefusal(error, 'ORDER_IS')) throw error
+}

@@ -7,6 +7,7 @@ import { leader, topologyOf } from '../features/computers/example-topologies'
 import { doorAnswers } from '../features/door/example-answers'
 import { houseSeatsAnswers } from '../features/house-seats/examples'
 import { packAnswers } from '../features/packs/examples'
+import { noPayments } from '../features/payments/examples'
 import { pickUpAnswers } from '../features/pick-ups/examples'
 import { exampleFigures } from '../features/waiting/example-lists'
 import recorded from './recorded.json?raw'
@@ -63,6 +64,9 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
     'mail.server': { server: null },
     'mail.outbox': { hasServer: true, messages: [], count: 0 },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
+    'stripe.setup': { isPractice: false, keyAt: [] },
+    'payments.state': noPayments,
+    'payments.check': {},
     'venueServer.eventLink': { link: 'https://karten.example/?event=e7' },
     'audienceDesk.rules': usualAudienceRules,
     ...pickUpAnswers,

@@ -68,6 +68,7 @@ export const {
   setupText,
   standstillText,
   statementText,
+  stripeText,
   systemPrinterText,
   subscriptionsText,
   tillsText,

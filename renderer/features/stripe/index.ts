@@ -1,0 +1,13 @@
+import type { Feature } from '../../declared/feature'
+import { loadedLater } from '../../ui/loaded-later'
+
+export const feature: Feature = {
+  pages: [
+    {
+      path: '/manage/stripe',
+      help: 'office/stripe',
+      entry: { place: 105, group: 'settings', also: 'stripe', name: words => words.stripeText.title },
+      Component: loadedLater('StripePage', () => import('./stripe-page')),
+    },
+  ],
+}

@@ -1,0 +1,39 @@
+import { useState } from 'react'
+import { terminal } from '../../transport'
+import { Callout } from '../../ui/banner'
+import { Tag } from '../../ui/chip'
+import { FailureCallout } from '../../ui/failure-callout'
+import { Page } from '../../ui/page'
+import { stripeText as text } from '../../ui/text/later'
+import { useRead } from '../../ui/use-latest'
+import { useNow } from '../../ui/use-now'
+import { AccountCard } from './account-card'
+import { KeyCard } from './key-card'
+
+/** Poll, because other tills start, stop and are given the key. */
+const readEveryMs = 3_000
+
+/** Connects the venue to Stripe. */
+export function StripePage() {
+  const [changes, setChanges] = useState(0)
+  const now = useNow(readEveryMs)
+  const { answer: setup, state } = useRead(() => terminal.stripe.setup(), `${changes} ${now}`)
+  const readAgain = () => setChanges(before => before + 1)
+  return (
+    <Page title={text.title} actions={<Tag tone="warn">{text.experimental}</Tag>}>
+      <div className="min-h-0 grow overflow-y-auto">
+        <div className="grid max-w-3xl gap-3">
+          <p className="text-ink-soft">{text.intro}</p>
+          {!setup && <FailureCallout state={state} />}
+          {setup?.isPractice && !setup.account && (
+            <Callout tone="info" title={text.simulated.title}>
+              {text.simulated.body}
+            </Callout>
+          )}
+          {setup?.account && <AccountCard setup={setup} onChanged={readAgain} />}
+          {setup && <KeyCard setup={setup} onChanged={readAgain} />}
+        </div>
+      </div>
+    </Page>
+  )
+}

@@ -18,6 +18,7 @@ import { corruptGoods } from '../../tools/testing/corruptions/corrupt-goods'
 import { corruptNumbers } from '../../tools/testing/corruptions/corrupt-numbers'
 import { corruptOrders } from '../../tools/testing/corruptions/corrupt-orders'
 import { corruptPlaces } from '../../tools/testing/corruptions/corrupt-places'
+import { corruptStripe } from '../../tools/testing/corruptions/corrupt-stripe'
 import { corruptTrail } from '../../tools/testing/corruptions/corrupt-trail'
 import { corruptValues } from '../../tools/testing/corruptions/corrupt-values'
 import { type Corruption, seatKey } from '../../tools/testing/corruptions/corruption'
@@ -37,6 +38,7 @@ const corruptions = [
   ...corruptNumbers,
   ...corruptChain,
   ...corruptGoods,
+  ...corruptStripe,
   ...corruptTrail,
   ...corruptValues,
 ]

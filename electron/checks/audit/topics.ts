@@ -18,6 +18,7 @@ import { purchaseRules } from './rules/purchases'
 import { recordRules } from './rules/records'
 import { settlementRules } from './rules/settlements'
 import { signatureRules } from './rules/signatures'
+import { stripeRules } from './rules/stripe'
 import { terminalCounts } from './rules/terminal-counts'
 import { chainRules, trailRules } from './rules/trail'
 import { venueRules } from './rules/venue'
@@ -31,6 +32,7 @@ const rulesOf: Record<IntegrityCheckTopic, readonly { name: string }[]> = {
     ...moneyRules,
     ...chargeRules,
     ...codeRules,
+    ...stripeRules,
     oneCurrency,
     ...postingLinkRules,
     ...postingRules,

@@ -212,6 +212,15 @@ export interface Facts {
   >
   /** The gift cards that were sold in paid orders and not refunded. */
   giftsSold: { key: string; code: string; priceMinor: number }[]
+  /** The payments and refunds that refer to each of Stripe's PaymentIntents, keyed by its id. `key` is their order's. */
+  intents: Map<
+    string,
+    {
+      payments: { key: string; amountMinor: number }[]
+      refunds: { key: string; refundId: string; amountMinor: number; isPaid: boolean; hasFailed: boolean }[]
+    }
+  >
+  queuedRefunds: { key: string; orderKey: string; refundId: string; intentId: string; amountMinor: number }[]
   drawers: DrawerFacts
   /** The ids of imports that were undone. */
   importsTakenBack: string[]
@@ -288,6 +297,8 @@ export function noFacts(): Facts {
     vouchers: new Map(),
     gifts: new Map(),
     giftsSold: [],
+    intents: new Map(),
+    queuedRefunds: [],
     drawers: noDrawerFacts(),
     importsTakenBack: [],
     leasesOver: new Set(),

@@ -11,6 +11,7 @@ import { createNotebook } from './notes'
 import { restoreNotes } from './restore-notes'
 import { sellingNotes } from './selling-notes'
 import { signatureNotes } from './signature-notes'
+import { stripeNotes } from './stripe-notes'
 import { venueNotes } from './venue-notes'
 
 const notes = new Map([
@@ -21,6 +22,7 @@ const notes = new Map([
   ...entryNotes,
   ...signatureNotes,
   ...mailNotes,
+  ...stripeNotes,
   ...restoreNotes,
 ])
 

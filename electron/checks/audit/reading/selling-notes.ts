@@ -6,6 +6,7 @@ import { type AuditClaimOwner, type AuditOrder, type AuditTicketLine, claimKeyOf
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { DecodedRecord } from './read'
 import { noteShiftCash } from './restore-notes'
+import { noteIntents } from './stripe-notes'
 import { addTo, moneyOf } from './sums'
 
 /** Collects facts from claims and their owners. */
@@ -66,6 +67,7 @@ export const sellingNotes: NamedNote[] = [
       yield* violationsOf(orderRules, order)
       book.facts.orders.set(key, orderOf(order, book))
       noteShiftCash(value, book.facts)
+      noteIntents(key, value, book.facts)
       for (const { code, priceMinor, returnedIn } of value.status === 'sold' ? (value.goods ?? []) : [])
         if (code !== undefined && !returnedIn) book.facts.giftsSold.push({ key, code, priceMinor })
       // Audit records are read before orders.

@@ -17,6 +17,7 @@ import { purchaseRules } from './purchases'
 import { recordRules } from './records'
 import { settlementRules } from './settlements'
 import { signatureRules } from './signatures'
+import { stripeRules } from './stripe'
 import { terminalCounts } from './terminal-counts'
 import { chainRules, trailRules } from './trail'
 import { rawRules, valueRules } from './values'
@@ -48,6 +49,7 @@ export const keyspaceRules = [
   outboxIndex,
   ...pickupRules,
   ...codeRules,
+  ...stripeRules,
   ...drawerNumberRules,
   ...drawerTrailRules,
   ...drawerMoneyRules,

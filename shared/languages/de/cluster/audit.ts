@@ -35,6 +35,10 @@ export const rule: Catalogue['messages']['rule'] = {
   'cash-tendered': 'Das gegebene Bargeld deckt den damit bezahlten Betrag.',
   'card-waits':
     'Ein Auftrag in Zahlung wartet auf eine Karte; ein reservierter oder freigegebener nicht, denn seine Plätze können weg sein.',
+  'stripe-payment': 'Eine Stripe-Zahlung darf nur einmal und nur in einem Auftrag verbucht sein.',
+  'stripe-refunds':
+    'Die gezahlten und fälligen Erstattungen zu einer Stripe-Zahlung dürfen deren Betrag nicht übersteigen.',
+  'queued-refund': 'Eine Erstattung, die auf Stripe wartet, muss in ihrem Auftrag als gezahlt verbucht sein.',
   'one-currency': 'Warenkorb und Auftrag haben die Währung jeder ihrer Veranstaltungen.',
   'order-number': 'Eine Auftragsnummer besteht aus der Kennung der Kasse und mindestens sechs Ziffern.',
   'invoice-number':
@@ -171,6 +175,9 @@ export const finding: Catalogue['messages']['finding'] = {
   tenderedTooLittle: (tendered, amount) => `${tendered} gegeben für ${amount}`,
   waitsForNoCard: 'ist in Zahlung, wartet aber auf keine Karte',
   mayBeCharged: (status, amount) => `ist ${status}, doch ${amount} könnten belastet werden`,
+  intentUsedOften: (intentId, times) => `die Stripe-Zahlung ${intentId} ist ${times}-mal verbucht`,
+  refundUnrecorded: (amount, intentId) =>
+    `der Auftrag führt diese Erstattung von ${amount} an ${intentId} nicht als gezahlt`,
   otherCurrency: (currency, eventId, ofEvent) =>
     `lautet auf ${currency}, die Veranstaltung ${eventId} auf ${ofEvent}`,
   orderNumberWrong: (number, till) => `„${number}“ ist keine Nummer der Kasse ${till}`,

@@ -33,6 +33,10 @@ export const rule = {
   'cash-tendered': 'The cash tendered must be at least the amount of the payment.',
   'card-waits':
     'An order awaiting payment must have a pending card payment. A reserved or released order must not have one, because its seats may no longer be available.',
+  'stripe-payment': 'A Stripe payment must be recorded only once, on one order.',
+  'stripe-refunds':
+    'The refunds that have been paid or are due to a Stripe payment must not exceed its amount.',
+  'queued-refund': 'A refund that is waiting for Stripe must match a refund that its order records as paid.',
   'one-currency': 'A basket or order must use the same currency as all of its events.',
   'order-number': "An order number must consist of the till's ID followed by at least six digits.",
   'invoice-number':
@@ -180,6 +184,10 @@ export const finding = {
     `only ${tendered} was tendered for a payment of ${amount}`,
   waitsForNoCard: 'is awaiting payment, but has no pending card payment',
   mayBeCharged: (status: string, amount: number) => `is ${status}, but ${amount} may still be charged for it`,
+  intentUsedOften: (intentId: string, times: number) =>
+    `the Stripe payment ${intentId} is recorded ${times} times`,
+  refundUnrecorded: (amount: number, intentId: string) =>
+    `the order does not record this refund of ${amount} to ${intentId} as paid`,
   otherCurrency: (currency: string, eventId: string, ofEvent: string) =>
     `is in ${currency}, but event ${eventId} is in ${ofEvent}`,
   orderNumberWrong: (number: string, till: string) =>

@@ -12,7 +12,7 @@ import type { World } from './state'
 import { terminalRoutes } from './terminal'
 
 export interface Fault {
-  how: 429 | 500 | 'lost-request' | 'lost-response' | 'hang'
+  how: 424 | 429 | 500 | 'lost-request' | 'lost-response' | 'hang' | 'needs-approval'
   after: boolean
   ended: Promise<void>
 }
@@ -56,7 +56,6 @@ const routes = [
 ]
 
 const tooMany = () => new ApiError('Request rate limit exceeded.', { status: 429, code: 'rate_limit' })
-const broken = new ApiError('An unknown error occurred.', { status: 500, type: 'api_error' }).answer
 
 /** Answers API calls. Rates are measured in real time, because the stand-in's clock may be standing still. */
 export function createApi(world: World, limitsRate: boolean) {
@@ -120,9 +119,13 @@ export function createApi(world: World, limitsRate: boolean) {
       })
       return once(key, call, async () => {
         if (fault?.how === 'hang') await fault.ended
-        if (fault?.how !== 500) return act()
+        if (fault?.how === 'needs-approval') {
+          void fault.ended.then(() => answerOf(act))
+          throw new ApiError('This request is waiting for approval.', { code: 'approval_required' })
+        }
+        if (fault?.how !== 424 && fault?.how !== 500) return act()
         if (fault.after) await answerOf(act)
-        return broken
+        throw new ApiError('An unknown error occurred.', { status: fault.how, type: 'api_error' })
       })
     })
 }

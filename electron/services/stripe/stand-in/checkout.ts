@@ -11,6 +11,9 @@ const address = z.url({ protocol: /^https?$/ })
 const onlyCards = listOf(z.literal('card')).exactOptional()
 const note = z.strictObject({ message: text(1_200) }).exactOptional()
 
+/** Some accounts use Managed Payments by default, which refuses custom text and a choice of payment methods. */
+const unmanaged = z.strictObject({ enabled: z.literal('false').transform(() => false) })
+
 const offerFields = z.object({
   line_items: listOf(
     z.strictObject({
@@ -86,7 +89,6 @@ export const visit = (context: Context, link: Link): Session =>
   createSession(context, find(context.offers, link.id), {
     payment_link: link.id,
     metadata: link.metadata,
-    success_url: link.after_completion.redirect?.url ?? null,
   })
 
 function end(context: Context, session: Session, status: 'complete' | 'expired'): void {
@@ -130,19 +132,17 @@ export const checkoutRoutes = [
     'POST /v1/payment_links',
     {
       ...offerFields.shape,
+      managed_payments: unmanaged.exactOptional(),
       payment_method_types: onlyCards,
       inactive_message: text(500).exactOptional(),
       restrictions: z
         .strictObject({ completed_sessions: z.strictObject({ limit: integer(1) }) })
         .exactOptional(),
       after_completion: z
-        .discriminatedUnion('type', [
-          z.strictObject({ type: z.literal('redirect'), redirect: z.strictObject({ url: address }) }),
-          z.strictObject({
-            type: z.literal('hosted_confirmation'),
-            hosted_confirmation: z.strictObject({ custom_message: text(500) }).exactOptional(),
-          }),
-        ])
+        .strictObject({
+          type: z.literal('hosted_confirmation'),
+          hosted_confirmation: z.strictObject({ custom_message: text(500) }).exactOptional(),
+        })
         .exactOptional(),
     } satisfies Fields<Stripe.PaymentLinkCreateParams>,
     (context, given) => {
@@ -166,16 +166,10 @@ export const checkoutRoutes = [
   ),
   route(
     'POST /v1/payment_links/:id',
-    {
-      active: flag,
-      inactive_message: text(500).exactOptional(),
-      metadata,
-    } satisfies Fields<Stripe.PaymentLinkUpdateParams>,
-    (context, given, id) => {
+    { active: flag } satisfies Fields<Stripe.PaymentLinkUpdateParams>,
+    (context, { active }, id) => {
       const link = find(context.links, id)
-      link.active = given.active ?? link.active
-      link.inactive_message = given.inactive_message ?? link.inactive_message
-      Object.assign(link.metadata, given.metadata)
+      link.active = active ?? link.active
       return link
     },
   ),
@@ -184,6 +178,7 @@ export const checkoutRoutes = [
     {
       ...offerFields.shape,
       mode: z.literal('payment'),
+      managed_payments: unmanaged,
       allowed_payment_method_types: onlyCards,
       cancel_url: address.exactOptional(),
       success_url: address.exactOptional(),

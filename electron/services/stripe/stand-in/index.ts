@@ -4,7 +4,7 @@ import { withheldBy } from './keys'
 import { type Context, find, newId } from './ledger'
 import type { ReaderState } from './objects'
 import { cancel, requireStatus, testCards } from './payments'
-import { closeDispute, createRefund, finishRefund, openDispute } from './refunds'
+import { changeDispute, createRefund, finishRefund, openDispute } from './refunds'
 import { serve } from './server'
 import { openWorld } from './state'
 import { cancelAtReader, present, presentUnconfirmed } from './terminal'
@@ -117,7 +117,9 @@ export async function startStandIn(options: StandInOptions = {}) {
       ),
     dispute: (intentId: string) => change(intentId, context => openDispute(context, intentId)),
     closeDispute: (intentId: string, as: 'won' | 'lost') =>
-      change(intentId, context => closeDispute(context, intentId, as)),
+      change(intentId, context => changeDispute(context, intentId, as)),
+    appealDispute: (intentId: string) =>
+      change(intentId, context => changeDispute(context, intentId, 'appeal_under_review')),
     /** While refunds are held, new ones stay pending for lack of funds. */
     holdRefunds(isHeld: boolean): void {
       state.holdsRefunds = isHeld
@@ -133,7 +135,7 @@ export async function startStandIn(options: StandInOptions = {}) {
       change(intentId, context => {
         const intent = find(context.intents, intentId)
         requireStatus(intent, 'released', 'requires_capture')
-        cancel(context, intent, 'automatic')
+        cancel(context, intent, 'expired')
       }),
     intents: snapshot(context => context.intents),
     refunds: snapshot(context => context.refunds),

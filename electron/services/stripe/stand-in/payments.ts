@@ -15,8 +15,6 @@ export const testCards = {
 const declines: Record<string, string> = {
   [testCards.declined]: 'generic_decline',
   '4000000000009995': 'insufficient_funds',
-  '4000000000009987': 'lost_card',
-  '4000000000009979': 'stolen_card',
 }
 
 export const declineOf = (number: string) =>
@@ -31,14 +29,18 @@ export const declineOf = (number: string) =>
 
 const minimums: Record<string, number> = {
   gbp: 30,
+  aed: 200,
   czk: 1_500,
   dkk: 250,
   hkd: 400,
   huf: 17_500,
   mxn: 1_000,
+  myr: 200,
   nok: 300,
   pln: 200,
+  ron: 200,
   sek: 300,
+  thb: 1_000,
 }
 
 export function requireChargeable(amount: number, currency: string): void {
@@ -67,8 +69,6 @@ export function createIntent(context: Context, given: Stripe.PaymentIntentCreate
   const types = given.allowed_payment_method_types ?? ['card']
   requireChargeable(given.amount, given.currency)
   if (types.includes('card_present')) requireLocalCurrency(context, given.currency)
-  if (types.includes('interac_present') && given.capture_method === 'manual')
-    throw new ApiError('Interac payments cannot be captured later.', { param: 'capture_method' })
   return add(context.intents, {
     ...stamp(context, 'pi'),
     object: 'payment_intent',
@@ -109,7 +109,8 @@ function detailsOf(type: CardType, number: string): Charge['payment_method_detai
 
 /** Tries a card. If it is declined, the PaymentIntent gets a `last_payment_error` and waits for another. */
 export function confirm(context: Context, intent: Intent, type: CardType, number: string): void {
-  const decline = declineOf(number)
+  const cannotBeHeld = type === 'interac_present' && intent.capture_method === 'manual'
+  const decline = declineOf(cannotBeHeld ? testCards.declined : number)
   intent.last_payment_error = decline
   intent.latest_charge = add(context.charges, {
     ...stamp(context, 'ch'),
@@ -189,17 +190,13 @@ export const paymentRoutes = [
   ),
   route(
     'POST /v1/payment_intents/:id/capture',
-    {
-      amount_to_capture: integer(1).exactOptional(),
-      metadata,
-    } satisfies Fields<Stripe.PaymentIntentCaptureParams>,
+    { amount_to_capture: integer(1).exactOptional() } satisfies Fields<Stripe.PaymentIntentCaptureParams>,
     (context, given, id) => {
       const intent = find(context.intents, id)
       const amount = given.amount_to_capture ?? intent.amount
       requireStatus(intent, 'captured', 'requires_capture')
       if (amount > intent.amount)
         throw new ApiError('The amount to capture is more than was authorized.', { code: 'amount_too_large' })
-      Object.assign(intent.metadata, given.metadata)
       return capture(context, intent, amount)
     },
   ),

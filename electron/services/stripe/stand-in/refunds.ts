@@ -2,7 +2,7 @@ import type Stripe from 'stripe'
 import { z } from 'zod'
 import { ApiError } from './answers'
 import { add, type Context, daySeconds, emit, find, newId, stamp } from './ledger'
-import type { Charge, Refund } from './objects'
+import type { Charge, Dispute, Refund } from './objects'
 import { type Fields, integer, metadata, optionalText } from './parameters'
 import { readRoutes, route } from './routes'
 
@@ -74,12 +74,17 @@ export function createRefund(context: Context, wanted: Wanted, where: 'online' |
   return refund
 }
 
-export function finishRefund(context: Context, refund: Refund, status: 'succeeded' | 'failed'): void {
+export function finishRefund(
+  context: Context,
+  refund: Refund,
+  status: 'succeeded' | 'failed',
+  reason = 'expired_or_canceled_card',
+): void {
   if (refund.status === 'failed') throw new Error(`The refund ${refund.id} has failed already.`)
   refund.status = status
   delete refund.pending_reason
   if (status === 'failed') {
-    refund.failure_reason = 'expired_or_canceled_card'
+    refund.failure_reason = reason
     countRefund(find(context.charges, refund.charge), -refund.amount)
     emit(context, 'refund.failed', refund)
   }
@@ -102,14 +107,17 @@ export function openDispute(context: Context, payment_intent: string): void {
     evidence_details: { due_by: context.now + 14 * daySeconds },
   })
   emit(context, 'charge.dispute.created', dispute)
+  for (const refund of context.refunds.values())
+    if (refund.charge === charge.id && refund.status === 'pending')
+      finishRefund(context, refund, 'failed', 'charge_for_pending_refund_disputed')
 }
 
-export function closeDispute(context: Context, payment_intent: string, status: 'won' | 'lost'): void {
+export function changeDispute(context: Context, payment_intent: string, status: Dispute['status']): void {
   const dispute = disputeOf(context, capturedCharge(context, { payment_intent }))
   if (!dispute) throw new Error(`The payment ${payment_intent} is not disputed.`)
   dispute.status = status
   dispute.is_charge_refundable = status === 'won'
-  emit(context, 'charge.dispute.closed', dispute)
+  emit(context, `charge.dispute.${status === 'won' || status === 'lost' ? 'closed' : 'updated'}`, dispute)
 }
 
 const byPayment = { payment_intent: optionalText, charge: optionalText }

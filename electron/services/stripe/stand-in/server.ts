@@ -59,10 +59,10 @@ export async function serve(world: World, { delayMs = 0, limitsRate = true }) {
     /** The latest API requests, oldest first, as `METHOD /v1/path`. */
     requests: (): string[] => [...requests],
     /**
-     * Spoils the next `times` requests whose `METHOD /v1/path` matches. A 500 acts only if `after` is set, and is replayed
-     * for its idempotency key. The SDK repeats a cut request once, so losing one for good takes `times: 2`.
+     * Spoils the next `times` requests whose `METHOD /v1/path` matches. A 424 or 500 acts only if `after` is set, and is
+     * replayed for its idempotency key. The SDK repeats a cut request once, so losing one for good takes `times: 2`.
      *
-     * @returns a function that ends the fault, and lets hanging requests act
+     * @returns a function that ends the fault, and lets requests act that are hanging or waiting for approval
      */
     fail(
       match: RegExp,

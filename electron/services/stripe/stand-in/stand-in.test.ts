@@ -55,7 +55,12 @@ const createLink = (more: Partial<Stripe.PaymentLinkCreateParams> = {}) =>
     ...more,
   })
 const createSession = (more: Stripe.Checkout.SessionCreateParams = {}) =>
-  stripe.checkout.sessions.create({ mode: 'payment', line_items: lines(), ...more })
+  stripe.checkout.sessions.create({
+    mode: 'payment',
+    line_items: lines(),
+    managed_payments: { enabled: false },
+    ...more,
+  })
 
 async function authorised() {
   const page = await standIn.open((await createLink()).url)
@@ -206,10 +211,14 @@ describe('idempotency keys', () => {
     await refused(create('a', 900), { type: 'StripeIdempotencyError' })
   })
 
-  it.each([false, true])('replays a 500 (after acting: %s)', async after => {
-    standIn.fail(/POST/, 500, { after })
-    await refused(create('a'), { statusCode: 500 })
-    await refused(create('a'), { statusCode: 500 })
+  it.each([
+    [500, false],
+    [500, true],
+    [424, true],
+  ] as const)('replays a %i (after acting: %s)', async (statusCode, after) => {
+    standIn.fail(/POST/, statusCode, { after })
+    await refused(create('a'), { statusCode })
+    await refused(create('a'), { statusCode })
     expect(standIn.intents()).toHaveLength(after ? 1 : 0)
   })
 
@@ -262,6 +271,19 @@ describe('payments', () => {
     expect(standIn.intents().map(intent => intent.status)).toEqual(['canceled', 'requires_capture'])
     now += minute
     await refused(stripe.paymentIntents.capture(id), { code: 'payment_intent_unexpected_state' })
+    expect(standIn.intents().map(intent => intent.cancellation_reason)).toEqual(['expired', 'expired'])
+  })
+
+  it('makes no refund when an authorisation is cancelled or captured in part', async () => {
+    const expand = ['latest_charge']
+    const latest_charge = { paid: true, refunded: false, amount_refunded: 0 }
+    expect(await stripe.paymentIntents.cancel(await authorised(), { expand })).toMatchObject({
+      latest_charge,
+    })
+    expect(
+      await stripe.paymentIntents.capture(await authorised(), { amount_to_capture: 900, expand }),
+    ).toMatchObject({ amount: 2_500, amount_received: 900, latest_charge })
+    expect(standIn.refunds()).toEqual([])
   })
 })
 
@@ -295,6 +317,11 @@ describe('links and sessions', () => {
     expect(await page.pay()).toEqual({ text: expect.stringContaining('expired') })
     expect((await standIn.open(link.url)).isOpen).toBe(false)
   })
+
+  it('refuses a session that leaves Managed Payments to the account', () =>
+    refused(stripe.checkout.sessions.create({ mode: 'payment', line_items: lines() }), {
+      param: 'managed_payments',
+    }))
 
   it('keeps a session open for 30 minutes to 24 hours', async () => {
     const lasting = (ms: number) => createSession({ expires_at: (now + ms) / 1_000 })
@@ -361,6 +388,26 @@ describe('refunds and disputes', () => {
     expect(await stripe.refunds.create({ payment_intent })).toMatchObject({ amount: 2_500 })
   })
 
+  it('makes a refund that it first refused, once that is approved', async () => {
+    const payment_intent = await captured()
+    const approve = standIn.fail(/refunds/, 'needs-approval')
+    await refused(stripe.refunds.create({ payment_intent }), { code: 'approval_required' })
+    expect(standIn.refunds()).toEqual([])
+    approve()
+    await expect.poll(standIn.refunds).toMatchObject([{ status: 'succeeded' }])
+  })
+
+  it('fails a pending refund when its payment is disputed, and refunds nothing during an appeal', async () => {
+    const payment_intent = await captured()
+    standIn.holdRefunds(true)
+    await stripe.refunds.create({ payment_intent })
+    standIn.dispute(payment_intent)
+    expect(standIn.refunds()).toMatchObject([{ failure_reason: 'charge_for_pending_refund_disputed' }])
+    standIn.appealDispute(payment_intent)
+    expect((await eventTypes()).at(-1)).toBe('charge.dispute.updated')
+    await refused(stripe.refunds.create({ payment_intent }), { code: 'charge_disputed' })
+  })
+
   it.each([
     ['won', 'succeeded'],
     ['lost', 'charge_disputed'],
@@ -398,11 +445,14 @@ it('lists events by type, with their objects as they were, for 30 days', async (
 })
 
 describe('readers', () => {
-  async function register(registration_code = 'simulated-wpe') {
-    const location = await stripe.terminal.locations.create({
+  const locate = (address: { country: string; city?: string }) =>
+    stripe.terminal.locations.create({
       display_name: 'Foyer',
-      address: { country: 'GB' },
+      address: { line1: '1 High Street', postal_code: 'A1 1AA', ...address },
     })
+
+  async function register(registration_code = 'simulated-wpe') {
+    const location = await locate({ country: 'GB', city: 'Leeds' })
     return (await stripe.terminal.readers.create({ registration_code, location: location.id })).id
   }
 
@@ -422,6 +472,12 @@ describe('readers', () => {
   const action = () => standIn.readers()[0]?.action
   const chargeOf = async (id: string) =>
     (await stripe.paymentIntents.retrieve(id, { expand: ['latest_charge'] })).latest_charge
+
+  it('needs the parts of an address that its country requires', async () => {
+    await refused(locate({ country: 'GB' }), { param: 'address[city]' })
+    await refused(locate({ country: 'CA', city: 'Banff' }), { param: 'address[state]' })
+    expect(await locate({ country: 'IE' })).toMatchObject({ display_name: 'Foyer' })
+  })
 
   it('registers only known codes, and deletes readers', async () => {
     await refused(register('wrong-code'), { param: 'registration_code' })
@@ -491,6 +547,18 @@ describe('readers', () => {
     standIn.present(reader, 'connection-error')
     expect(action()).toMatchObject({ status: 'failed', failure_code: 'connection_error' })
     expect(standIn.intents()).toMatchObject([{ status: 'succeeded' }])
+  })
+
+  it('declines Interac if the payment is to be captured later', async () => {
+    await restart({ country: 'CA' })
+    const reader = await register()
+    await ask(reader, {
+      currency: 'cad',
+      capture_method: 'manual',
+      allowed_payment_method_types: ['card_present', 'interac_present'],
+    })
+    standIn.present(reader, 'interac')
+    expect(action()).toMatchObject({ failure_code: 'card_declined' })
   })
 
   it('refunds Interac only at a reader', async () => {

@@ -31,7 +31,7 @@ function catchUp(context: Context): Context {
     if (deadline > context.now) continue
     const session = context.sessions.get(id)
     if (session) expire(context, session)
-    else cancel(context, find(context.intents, id), 'automatic')
+    else cancel(context, find(context.intents, id), 'expired')
   }
   forgetBefore(context.events, context.now - 30 * daySeconds)
   forgetBefore(context.answers, context.now - daySeconds)

@@ -2,7 +2,7 @@ import type Stripe from 'stripe'
 import { z } from 'zod'
 import { ApiError } from './answers'
 import { add, type Context, emit, find, newId } from './ledger'
-import type { CardType, Reader } from './objects'
+import type { CardType, Intent, Reader } from './objects'
 import { type Fields, flag, integer, metadata, optionalText, text } from './parameters'
 import { confirm, declineOf, requireLocalCurrency, testCards } from './payments'
 import { createRefund, refundable, refundFields } from './refunds'
@@ -36,7 +36,11 @@ function waitingAction({ action }: Reader): Action {
   return action
 }
 
-function finish(context: Context, reader: Reader, failure: { code: string; message: string } | null): Reader {
+function finish(
+  context: Context,
+  reader: Reader,
+  failure: { code?: string; message?: string } | null,
+): Reader {
   const action = waitingAction(reader)
   action.status = failure ? 'failed' : 'succeeded'
   action.failure_code = failure?.code ?? null
@@ -53,7 +57,7 @@ export const cancelAtReader = (context: Context, reader: Reader): Reader =>
 export function present(context: Context, reader: Reader, number: string, type?: CardType): Reader {
   const action = waitingAction(reader)
   const { process_payment_intent: payment, refund_payment: refund } = action
-  const decline = declineOf(number)
+  let decline: Intent['last_payment_error'] = declineOf(number)
   if (payment) {
     const intent = find(context.intents, payment.payment_intent)
     const { moto = false } = payment.process_config
@@ -66,6 +70,7 @@ export function present(context: Context, reader: Reader, number: string, type?:
         message: `The PaymentIntent has a status of ${intent.status}.`,
       })
     confirm(context, intent, used, number)
+    decline = intent.last_payment_error
   } else if (refund && !decline) refund.refund = createRefund(context, refund, 'reader').id
   action.api_error = decline
   return finish(context, reader, decline)
@@ -83,6 +88,12 @@ type PresentParameters = NonNullable<
 >
 const presented = z.strictObject({ number: optionalText }).exactOptional()
 
+function requiredIn(country: string): ('line1' | 'city' | 'state' | 'postal_code')[] {
+  if (country === 'GI') return ['line1']
+  if (/BG|CY|HR|IE|MT|SG|SI/.test(country)) return ['line1', 'postal_code']
+  return ['line1', 'city', 'postal_code', ...(/AU|CA|ES|IT|JP|US/.test(country) ? (['state'] as const) : [])]
+}
+
 export const terminalRoutes = [
   route(
     'POST /v1/terminal/locations',
@@ -98,15 +109,13 @@ export const terminalRoutes = [
       }),
       metadata,
     } satisfies Fields<Stripe.Terminal.LocationCreateParams>,
-    ({ locations, livemode }, { display_name, address, metadata = {} }) =>
-      add(locations, {
-        id: newId('tml'),
-        object: 'terminal.location',
-        livemode,
-        display_name,
-        address,
-        metadata,
-      }),
+    ({ locations, livemode }, { display_name, address, metadata = {} }) => {
+      const missing = requiredIn(address.country).find(field => !address[field])
+      const param = `address[${missing}]`
+      if (missing) throw new ApiError(`A location in ${address.country} needs ${param}.`, { param })
+      const id = newId('tml')
+      return add(locations, { id, object: 'terminal.location', livemode, display_name, address, metadata })
+    },
   ),
   route(
     'POST /v1/terminal/readers',

@@ -33,4 +33,6 @@ export interface AppOptions extends Partial<ClusterAccess> {
   version: string
   log: Log
   clock?: Clock | undefined
+  /** The URL of a stand-in that takes Stripe's place. No host sets it. */
+  stripeAt?: string | undefined
 }

@@ -35,7 +35,7 @@ interface CounterOptions extends Omit<TerminalOptions, 'startAgain'>, Restarts {
 
 /** Starts the counter with all capabilities. Each part that is started is added to `running`. */
 export async function startTerminal(options: CounterOptions, running: Running): Promise<Services> {
-  const { dataDir, version, status, access, printers, secrets, restart, startAgain } = options
+  const { dataDir, version, status, access, printers, secrets, stripeAt, restart, startAgain } = options
   const home = options.cluster
   const { ungated, ...terminal } = await joinCluster(options, running)
   const { connection, replica, terminalId } = terminal
@@ -61,7 +61,7 @@ export async function startTerminal(options: CounterOptions, running: Running): 
   }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
   const offlineServices = await options.offlineServices.open(terminal.ownDir)
-  const counter = { ...terminal, ...offlineServices, computer, printers, secrets, openSites: sites }
+  const counter = { ...terminal, ...offlineServices, computer, printers, secrets, stripeAt, openSites: sites }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
   const services = await starting
   invitations = services.invitations

@@ -15,6 +15,9 @@ import { idFor, type PaymentParts } from './parts'
 
 const { refundBatch, queuedRefund, event: eventKind } = keyspace
 
+/** The order has been dealt with in another way, or its refund stays on the list of refunds due. */
+const skipped = ['ORDER_IS', 'NOT_FOUND', 'CANNOT_REFUND_CARD', 'LOCKED_AFTER_RESTORE', 'UNREADABLE'] as const
+
 const readEvent = async ({ connection }: PaymentParts, eventId: string) =>
   eventKind.read(found(await connection.get(eventKind.key(eventId)), 'event', eventId))
 
@@ -71,9 +74,7 @@ export async function advanceBatch(parts: PaymentParts, eventId: string): Promis
         },
       )
       .catch((error: unknown) => {
-        // The order has been dealt with in another way, or its refund stays on the list of refunds due.
-        if (!isRefusal(error) || ['DISK_FAILED', 'STORAGE_FULL', 'EDITED_MEANWHILE'].includes(error.code))
-          throw error
+        if (!skipped.some(code => isRefusal(error, code))) throw error
       })
   await connection.txn({
     compare,

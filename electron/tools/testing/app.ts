@@ -18,11 +18,25 @@ export interface TestApp extends AsyncDisposable {
 /** Starts the whole application on a running cluster, without a host. */
 export async function startApp(
   cluster: Pick<TestCluster, 'endpoints'>,
-  options: { namespace: string; dataDir?: string; endpoints?: string[]; clock?: Clock },
+  options: {
+    namespace: string
+    dataDir?: string
+    endpoints?: string[]
+    clock?: Clock
+    stripeAt?: string | undefined
+  },
 ): Promise<TestApp> {
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-app-')))
-  const { namespace, endpoints = cluster.endpoints, clock } = options
-  const app = createApp({ dataDir, endpoints, namespace, clock, log: quietLog, version: '0.0.0-test' })
+  const { namespace, endpoints = cluster.endpoints, clock, stripeAt } = options
+  const app = createApp({
+    dataDir,
+    endpoints,
+    namespace,
+    clock,
+    stripeAt,
+    log: quietLog,
+    version: '0.0.0-test',
+  })
   const started: TestApp = {
     app,
     dataDir,

@@ -57,9 +57,9 @@ export async function startRestoringVenue(floor?: number) {
       aheadMs += byMs
     },
     /** @param name the name of the till's data folder. Reusing a name restarts the same till. */
-    async start(name: string): Promise<RestoringTill> {
+    async start(name: string, stripeAt?: string): Promise<RestoringTill> {
       const dataDir = join(folder, name)
-      const app = await startApp({ endpoints }, { namespace, dataDir, clock })
+      const app = await startApp({ endpoints }, { namespace, dataDir, clock, stripeAt })
       apps.add(app)
       const page = app.page()
       if (isSetUp) await page.session.signIn({ username: admin.username, password: admin.password })

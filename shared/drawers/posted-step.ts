@@ -5,10 +5,11 @@ import { type ExtraFlow, flowsOf, type GoodsFlow, goodsFlowsOf, type TicketFlow 
 import type { Order, Payment, Refund } from '../orders/order'
 import { countsAsRevenue } from '../orders/order-states'
 import { hasOwnMethod, traitsOf } from '../orders/payment-methods'
+import { isThroughStripe } from '../orders/stripe-refunds'
 import { rateOn } from '../orders/taxes'
 import { sum, takingsMinor } from '../orders/worth'
 import { movedMinor } from '../selling/cash'
-import { totalOf } from './figures'
+import { amountOf, totalOf } from './figures'
 import type { PostingFigures } from './posting'
 import type { ShiftMark } from './shift-mark'
 
@@ -21,7 +22,11 @@ export interface OrderChange {
   operationId?: string
 }
 
-type PostedMoney = PostingFigures['money'][number] & { roundingMinor: number; reference: string | undefined }
+type PostedMoney = PostingFigures['money'][number] & {
+  roundingMinor: number
+  reference: string | undefined
+  isStripe: boolean
+}
 
 const isTaken = ({ status }: Payment) => status !== 'pending' && status !== 'declined'
 const isPaid = ({ status }: Refund) => status !== 'due'
@@ -35,7 +40,15 @@ function moneyIn(order: Order | undefined): Map<string, PostedMoney> {
     const { method, methodName, reference } = of
     return [
       `${way} ${id}`,
-      { method, ...(methodName && { methodName }), reference, way, count: 1, ...amounts },
+      {
+        method,
+        ...(methodName && { methodName }),
+        reference,
+        isStripe: isThroughStripe(of),
+        way,
+        count: 1,
+        ...amounts,
+      },
     ]
   }
   return new Map([
@@ -82,7 +95,7 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     )
   const figures = totalOf([
     {
-      money: money.map(({ roundingMinor: _apart, reference: _listed, ...moved }) => moved),
+      money: money.map(({ roundingMinor: _apart, reference: _listed, isStripe: _summed, ...moved }) => moved),
       inDrawer: drawerRows(money, after),
       tickets: flows
         .filter(({ quantity, worth }) => quantity !== 0 || worth.paidMinor !== 0)
@@ -104,7 +117,12 @@ export function figuresOf(change: OrderChange, isAdvance: (eventStart: string) =
     ...goods.map(goodsFigures),
     ...[...flows, ...goods].flatMap(({ extras = [] }) => extras.map(extraFigures)),
   ])
-  return { ...figures, heldMinor: heldMinor(after) - (before ? heldMinor(before) : 0) }
+  const stripeMinor = amountOf(money.filter(({ isStripe }) => isStripe))
+  return {
+    ...figures,
+    ...(stripeMinor !== 0 && { stripeMinor }),
+    heldMinor: heldMinor(after) - (before ? heldMinor(before) : 0),
+  }
 }
 
 /** Only a void hands a cheque or voucher back. Any other refund leaves it in the drawer. */
@@ -112,7 +130,7 @@ const drawerRows = (money: readonly PostedMoney[], { status }: Order): PostingFi
   money
     .filter(hasOwnMethod)
     .filter(({ way }) => way !== 'out' || status === 'void')
-    .map(({ way, count, roundingMinor: _none, ...row }) => ({
+    .map(({ way, count, roundingMinor: _none, isStripe: _never, ...row }) => ({
       ...row,
       count: way === 'out' ? -count : count,
     }))

@@ -1,5 +1,5 @@
 import { amountOf } from '../drawers/figures'
-import type { Order } from './order'
+import type { Order, Payment, Refund } from './order'
 import type { StripeCharge } from './stripe-charge'
 
 /** Money that goes back to a Stripe payment: a refund, or the whole of a charge that bought nothing. */
@@ -24,9 +24,26 @@ export function stripeRefundsOf({ payments, refunds }: OrderMoney): StripeRefund
         : [],
     ),
   ]
-  const hasFailed = ({ refundId }: StripeRefund) => refunds.some(one => one.reopens?.refundId === refundId)
-  return all.filter(refund => refund.amountMinor > 0 && !hasFailed(refund))
+  return all.filter(refund => refund.amountMinor > 0 && !hasFailed({ payments, refunds }, refund))
 }
+
+/** Whether Stripe failed to pay this refund, which the order records as paid. */
+export const hasFailed = (order: OrderMoney, { refundId }: { refundId: string }): boolean =>
+  order.refunds.some(later => later.reopens?.refundId === refundId && replacesFailed(order, later))
+
+type Money = Pick<Payment, 'method' | 'stripe' | 'isCreditTakenBack'>
+
+/** Whether this payment only records the return of a card refund that failed. */
+export const isFailedRefund = ({ method, isCreditTakenBack }: Money): boolean =>
+  method === 'card' && isCreditTakenBack === true
+
+/** Whether this refund became due because an earlier one failed. */
+export const replacesFailed = ({ payments }: Pick<Order, 'payments'>, { operationId }: Refund): boolean =>
+  payments.some(payment => isFailedRefund(payment) && payment.takenIn === operationId)
+
+/** Whether Stripe moves this payment or refund, so that it is in no card terminal's total. */
+export const isThroughStripe = (money: Money): boolean =>
+  isFailedRefund(money) || (money.method === 'card' && money.stripe !== undefined)
 
 /** What the order records as refunded to this PaymentIntent. */
 export const refundedToMinor = (order: OrderMoney, intentId: string): number =>
@@ -37,3 +54,7 @@ export function obstacleTo({ payments }: OrderMoney, { intentId, isInterac }: St
   const frozen = payments.find(({ stripe }) => stripe?.intentId === intentId)?.frozen
   return frozen?.why ?? (isInterac ? ('needs-card' as const) : undefined)
 }
+
+/** Whether this refund due can be sent through Stripe as it is. */
+export const isReadyForStripe = (order: OrderMoney, { stripe }: Pick<Refund, 'stripe'>): boolean =>
+  stripe !== undefined && !obstacleTo(order, stripe)

@@ -62,6 +62,7 @@ export const moneyReports = {
     at: { heading: 'when', kind: 'instant' },
     net: sum('amount', 'money'),
   },
+  'stripe-by-till': { terminal: id('till'), net: sum('balance', 'money') },
   'due-back': { ...buyer, events: text('event'), ...toPayBack },
   /** Like `due-back`, but with a row for each performance in an order. */
   'due-by-date': { ...buyer, event: text('event'), ...toPayBack, ...ofDate },

@@ -64,6 +64,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   'by-shift': null,
   'cash-without-shift': null,
   'card-payments': null,
+  'stripe-by-till': null,
   bookings: { by: ['day', 'account', 'basisPoints'] },
   journal: { by: ['day', 'account', 'basisPoints'] },
   tax: { by: ['basisPoints'] },

@@ -9,8 +9,8 @@ type CardTotals = Record<'dayMinor' | 'shiftMinor', number>
 const noCards: CardTotals = { dayMinor: 0, shiftMinor: 0 }
 
 /**
- * Each till's card takings for the shift's day and for the shift itself. A correction is attributed to the till and time
- * of the original payment.
+ * What each till's card machine took on the shift's day and in the shift itself, which leaves out Stripe's payments. A
+ * correction is attributed to the till and time of the original payment.
  */
 export async function cardsByTill(
   { connection, replica }: CardTotalDependencies,
@@ -39,11 +39,12 @@ export async function cardsByTill(
     if (own.day === day && isEarly(own)) add(own.terminalId, 'dayMinor', own.amountMinor)
   for (const { terminalId, posting } of counted) {
     const taken = posting.corrects ?? { terminalId, day: posting.day }
-    const cards = posting.money.filter(({ method }) => method === 'card')
-    if (taken.day !== day || posting.currency !== currency || cards.length === 0) continue
+    const cardsMinor =
+      amountOf(posting.money.filter(({ method }) => method === 'card')) - (posting.stripeMinor ?? 0)
+    if (taken.day !== day || posting.currency !== currency || cardsMinor === 0) continue
     const till = posting.origin?.receipts[0]?.terminalId ?? taken.terminalId
-    if (!posting.origin) add(till, 'dayMinor', amountOf(cards))
-    if (posting.shift?.number === number) add(till, 'shiftMinor', amountOf(cards))
+    if (!posting.origin) add(till, 'dayMinor', cardsMinor)
+    if (posting.shift?.number === number) add(till, 'shiftMinor', cardsMinor)
   }
   return sums
 }

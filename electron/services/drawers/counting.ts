@@ -102,7 +102,9 @@ export function createCounting(options: DrawerOptions & { orders: Orders }): Cou
         ? isSameShift(mark, shift)
         : tillsOf(shift).includes(till) && dayAt(replica.state, Date.parse(at)) >= shift.day
     const steps = order.steps?.filter(step => isOwn(step, step.terminalId)) ?? []
-    const charges = order.payments.filter(paid => paid.method === 'card' && isOwn(paid, paid.askedAt))
+    const charges = order.payments.filter(
+      paid => paid.method === 'card' && !paid.stripe && isOwn(paid, paid.askedAt),
+    )
     const refunds = steps.flatMap(step => refundByHandOf(order, step.operationId) ?? [])
     return dueBackMinor({ payments: charges, refunds: [] }) + amountOf(refunds)
   }

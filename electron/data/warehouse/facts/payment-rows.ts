@@ -3,6 +3,7 @@ import { type ImportedChange, importedPayment } from '#shared/orders/imported-ch
 import { builtInMethod, type Order, type OrderStep, type Payment } from '#shared/orders/order'
 import { countsAsRevenue } from '#shared/orders/order-states'
 import { isOwnMethod } from '#shared/orders/payment-methods'
+import { isFailedRefund, isThroughStripe } from '#shared/orders/stripe-refunds'
 import type { PaymentRow } from '../schema/tables'
 import { causeOf, type MomentOf, momentIn, sellerOf, stepOf, tillOf } from './occasions'
 
@@ -43,7 +44,12 @@ export function strayChargeRows(order: Order, momentOf: MomentOf): PaymentRow[] 
     const taken = takenRow(order, payment, momentOf)
     if (payment.status !== 'refunded') return [taken]
     const step = stepOf(order, payoutEntry(order, payment.paymentId)?.step)
-    const back = { method: payment.method, at: step?.at ?? payment.at, shift: step?.shift }
+    const back = {
+      method: payment.method,
+      stripe: payment.stripe,
+      at: step?.at ?? payment.at,
+      shift: step?.shift,
+    }
     return [taken, rowOf(order, back, payment.paymentId, step, 'refund', -payment.amountMinor, momentOf)]
   })
 }
@@ -54,13 +60,16 @@ const isForOrder = (order: Order, { status, isDeposit }: Payment) =>
 function takenRow(order: Order, payment: Payment, momentOf: MomentOf): PaymentRow {
   // The ids of a step's payments consist of the step's id and a number.
   const step = stepOf(order, payment.paymentId.replace(/\.\d+$/, ''))
-  const cause = payment.isDeposit ? 'deposits' : causeOf(order, step?.operationId)
+  const cause = payment.isDeposit && !isFailedRefund(payment) ? 'deposits' : causeOf(order, step?.operationId)
   return rowOf(order, payment, payment.paymentId, step, cause, payment.amountMinor, momentOf)
 }
 
 function rowOf(
   order: Order,
-  paid: Pick<Payment, 'at' | 'method' | 'methodName' | 'receipt' | 'roundingMinor' | 'shift'>,
+  paid: Pick<
+    Payment,
+    'at' | 'method' | 'methodName' | 'receipt' | 'roundingMinor' | 'shift' | 'stripe' | 'isCreditTakenBack'
+  >,
   id: string,
   step: OrderStep | undefined,
   cause: string,
@@ -86,5 +95,6 @@ function rowOf(
     shift: paid.shift?.number,
     cause,
     method_name: paid.methodName,
+    provider: isThroughStripe(paid) ? 'stripe' : undefined,
   }
 }

@@ -7,7 +7,7 @@ const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join
 
 /** The till whose devices took each payment. Kiosks use the host till's card terminal, and API clients use none. */
 const takenAt = `
-  SELECT shift, method, currency, day, happened_at, amount_minor, rounding_minor,
+  SELECT shift, method, provider, currency, day, happened_at, amount_minor, rounding_minor,
     CASE WHEN seller LIKE '${actorOf({ name: '%' }).username}' THEN terminal_id
       ELSE coalesce(hosted_by, terminal_id) END AS terminal_id
   FROM (FROM payments UNION ALL FROM stray_charges) LEFT JOIN terminals USING (terminal_id)`
@@ -71,7 +71,11 @@ export const bookQueries = {
     WHERE method = 'cash' AND shift IS NULL AND currency = $currency AND ${inPeriod} GROUP BY day ORDER BY day`,
   'card-payments': `
     SELECT terminal_id, happened_at, amount_minor FROM (${takenAt})
-    WHERE method = 'card' AND currency = $currency AND day = $until::DATE AND amount_minor <> 0 ORDER BY ALL`,
+    WHERE method = 'card' AND provider IS NULL AND currency = $currency AND day = $until::DATE AND amount_minor <> 0
+    ORDER BY ALL`,
+  'stripe-by-till': `
+    SELECT terminal_id, sum(amount_minor) FROM (${takenAt})
+    WHERE provider = 'stripe' AND currency = $currency AND ${inPeriod} GROUP BY ALL ORDER BY ALL`,
   bookings: `${bookings}
     SELECT day, account, rate, amount, what, detail FROM bookings
     WHERE ${inPeriod} AND amount <> 0 ORDER BY day, ${inOrder(accountNames)}, what, detail, rate`,

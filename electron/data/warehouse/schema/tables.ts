@@ -76,6 +76,8 @@ export const payments = table('payments', 'order_id', {
   cause: text,
   /** The name that one of the venue's own methods had at the time. */
   method_name: optional(text),
+  /** The provider that moved the money, if the till drives one. */
+  provider: optional(text),
 })
 export type PaymentRow = RowOf<typeof payments.columns>
 
@@ -311,4 +313,4 @@ export const sales = {
 }
 
 /** The version of the tables and of the logic that computes their rows. A file with a different version is rebuilt. */
-export const schemaVersion = 32
+export const schemaVersion = 33

@@ -3,6 +3,7 @@ import { merged } from '#shared/drawers/figures'
 import type { Posting } from '#shared/drawers/posting'
 import type { Order } from '#shared/orders/order'
 import { madeAt } from '#shared/orders/order-rules'
+import { isThroughStripe } from '#shared/orders/stripe-refunds'
 import type { ReplicaState } from '../../../data/replica'
 import { takenAt } from '../../selling'
 import { parsed } from './numbers'
@@ -33,7 +34,7 @@ export function lostCards(state: ReplicaState, { before, after }: OrderStates) {
         refund.status === 'due' ? [] : { ...refund, amountMinor: -refund.amountMinor },
       ),
     ]
-      .filter(({ method, receipt }) => method === 'card' && receipt)
+      .filter(money => money.method === 'card' && money.receipt && !isThroughStripe(money))
       .map(payment => ({
         ...takenAt(state, payment),
         at: payment.at,

@@ -11,6 +11,7 @@ import { type Order, type Payment, type TicketLine, ticketsMinor } from '#shared
 import { goodsMinor, keptLines, nameOn } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { isOwnMethod } from '#shared/orders/payment-methods'
+import { isFailedRefund } from '#shared/orders/stripe-refunds'
 import { rateOn, taxesIn, taxKindsIn, taxOn } from '#shared/orders/taxes'
 import { inListOrder, seasonTicketOf, seasonTicketsIn, seatName, usualSeatOf } from '#shared/seasons/card'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
@@ -383,9 +384,11 @@ function settlementOf(order: Order, venue: DocumentVenue): TotalLine[] {
       ...visit
         .filter(payment => handedMinor(payment) > 0)
         .map(payment => ({
-          name: payment.isDeposit
-            ? text[payment.isCreditTakenBack ? 'creditTaken' : 'deposit'](paymentName(payment, venue))
-            : paymentName(payment, venue),
+          name: isFailedRefund(payment)
+            ? text.refundFailed
+            : payment.isDeposit
+              ? text[payment.isCreditTakenBack ? 'creditTaken' : 'deposit'](paymentName(payment, venue))
+              : paymentName(payment, venue),
           amount: money(payment.isDeposit ? movedMinor(payment) : handedMinor(payment)),
         })),
       ...(changeOf(visit) > 0 ? [{ name: text.change, amount: money(changeOf(visit)) }] : []),

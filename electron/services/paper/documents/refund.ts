@@ -4,6 +4,7 @@ import { feesByName, feesOf } from '#shared/orders/fees'
 import { type ExtraFlow, flowsOf, goodsFlowsOf, takenIn } from '#shared/orders/flows'
 import type { Order } from '#shared/orders/order'
 import { nameOn } from '#shared/orders/order-rules'
+import { replacesFailed } from '#shared/orders/stripe-refunds'
 import { taxOn } from '#shared/orders/taxes'
 import { sum } from '#shared/orders/worth'
 import { type BillDocument, common, uncountedItemsOf } from './bill'
@@ -92,6 +93,9 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
   if (listedMinor === 0)
     for (const { name, amountMinor } of added) taxes.set(text.includes(name), amountMinor)
   const creditMinor = amountOf(refunds.filter(refund => refund.reopens))
+  const reopened = refunds.some(refund => replacesFailed(order, refund))
+    ? text.refundFailed
+    : text.creditTaken(methodWords.gift)
   const deductions = [
     { name: text.notRefunded, minor: listedMinor + amountOf([...fees, ...onTop]) + creditMinor - backMinor },
     { name: text.onOtherReceipt, minor: elsewhereMinor - amountOf(due) },
@@ -115,7 +119,7 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
     sums: [
       ...fees.map(fee => ({ name: named(fee.name), amount: money(fee.amountMinor) })),
       ...onTop.map(({ name, amountMinor }) => ({ name, amount: money(amountMinor) })),
-      ...(creditMinor > 0 ? [{ name: text.creditTaken(methodWords.gift), amount: money(creditMinor) }] : []),
+      ...(creditMinor > 0 ? [{ name: reopened, amount: money(creditMinor) }] : []),
       ...deductions.flatMap(({ name, minor }) => (minor > 0 ? { name, amount: `−${money(minor)}` } : [])),
       // The tax applies only to the tickets. Donations are not taxed.
       ...(isDonated ? [{ name: text.refundTotal, amount }, ...included] : []),

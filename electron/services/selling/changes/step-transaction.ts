@@ -1,3 +1,4 @@
+import { windowSeller } from '#shared/audience/seller'
 import type { AuditAction } from '#shared/contract/actions'
 import type { DoneAlone } from '#shared/drawers/alone'
 import { type OrderChange, settlesWaitingCash } from '#shared/drawers/posted-step'
@@ -88,7 +89,9 @@ export async function planned(
   const named = withMethodsCopied(withSeller(step, by), ownMethodsOf(options.replica.state), before.order)
   const rounded = withCashRounded(named, venueCharges(options.replica.state), before.order)
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
-  const { shift, other } = await shiftOfStep(options, sequences, step, change)
+  // What customers pay by themselves is in no cashier's shift.
+  const { shift, other } =
+    by.username === windowSeller ? {} : await shiftOfStep(options, sequences, step, change)
   const lastAt = arrivals.sort((one, other) => Date.parse(one) - Date.parse(other)).at(-1)
   const tookAdmitted = lastAt &&
     approval.approvedBy && { approvedBy: approval.approvedBy, ...(alone && { isAlone: true }), lastAt }

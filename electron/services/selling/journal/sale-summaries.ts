@@ -1,5 +1,6 @@
 import type { Order, TicketLine } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { isThroughStripe } from '#shared/orders/stripe-refunds'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import type { SaleSummary, SaleSummaryPart } from '#shared/selling/sale-summary'
 import { actionOf, type Making } from '../sales/order-transactions'
@@ -27,9 +28,10 @@ export function summaryOfStep(before: Order, after: Order, action: string): Sale
         !before.refunds.some(old => old.refundId === refundId && old.status === status),
     )
     .filter(({ reopens, status }) => !reopens || status !== 'due')
-    .map(partOf)
   if (paid.length + back.length === 0) return undefined
-  return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back }
+  // Stripe's refunds are sent without the cashier, who must not be told to pay them as well.
+  const byHand = back.filter(refund => !isThroughStripe(refund)).map(partOf)
+  return { action, number, ...ticketsOf(keptLines(before)), currency, paid, back: byHand }
 }
 
 export const movesCash = ({ paid, back }: SaleSummary): boolean =>

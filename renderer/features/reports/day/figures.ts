@@ -23,8 +23,10 @@ export interface ReconciliationDay {
   tillNames?: Record<string, string> | undefined
   /** The end-of-day settlements of the integrated card terminals. */
   cardDays?: readonly CardDay[] | undefined
-  /** Each card payment and refund in `taken`, with its time. */
+  /** Each card terminal payment and refund in `taken`, with its time. */
   cardPayments?: readonly { terminalId: string; at: string; amountMinor: number }[]
+  /** The card money in `taken` that Stripe moved, and that no card machine has seen. */
+  stripe?: readonly { terminalId: string; amountMinor: number }[]
   /** Tray shifts from this day or earlier that are still open. */
   unclosed: readonly Shift[]
   movements: readonly Movement[]
@@ -104,6 +106,7 @@ export function cardsByTill({
   closings,
   cardDays = [],
   cardPayments = [],
+  stripe = [],
   tillNames,
   currency,
 }: ReconciliationDay): Cards[] {
@@ -112,7 +115,9 @@ export function cardsByTill({
     tills.get(terminalId) ?? { terminalId, till: tillNames?.[terminalId] ?? terminalId, amountMinor: 0 }
   for (const { terminalId, till } of taken.filter(({ method }) => method === 'card')) {
     const own = taken.filter(row => row.method === 'card' && row.terminalId === terminalId)
-    tills.set(terminalId, { terminalId, till, amountMinor: amountOf(own) })
+    const stripeMinor = amountOf(stripe.filter(row => row.terminalId === terminalId))
+    const amountMinor = amountOf(own) - stripeMinor
+    if (amountMinor !== 0 || stripeMinor === 0) tills.set(terminalId, { terminalId, till, amountMinor })
   }
   const counts = closings
     .flatMap(({ shift }) => (shift.currency === currency ? shift.counts.slice(-1) : []))
@@ -134,6 +139,7 @@ export function cardsByTill({
     if (totalMinor !== undefined)
       tills.set(terminalId, { ...known, machineMinor: (known.machineMinor ?? 0) + totalMinor, laterMinor: 0 })
   }
+  if (stripe.length > 0) tills.set('', { terminalId: '', till: 'Stripe', amountMinor: amountOf(stripe) })
   return [...tills.values()]
 }
 

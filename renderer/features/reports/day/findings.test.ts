@@ -278,3 +278,9 @@ it('does not count gift card payments or agency refunds as money received', () =
   )
   expect(totals).toMatchObject({ allMinor: 50_00, giftMinor: 44_00, agencyMinor: -18_00 })
 })
+
+it('leaves Stripe’s payments out of the comparison with a card machine', () => {
+  const online = taken('card', 10_00, { shift: undefined })
+  const stripe = [{ terminalId: 'T01', amountMinor: 10_00 }]
+  expect(found({ taken: [inCash, byCard, online], stripe })).toEqual([{ is: 'right' }])
+})

@@ -31,7 +31,7 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
     pages: [page] = [],
     state,
     again,
-  } = useReports([{ names: ['by-shift', 'card-payments', 'safe', 'owed'], filter }])
+  } = useReports([{ names: ['by-shift', 'card-payments', 'stripe-by-till', 'safe', 'owed'], filter }])
   const open = drawers.drawers.flatMap(({ shift }) => shift ?? [])
   // Include the next day, because the bank bag is prepared the next morning.
   const days = { from: day, until: plusDays(day, 1), withMisdated: true }
@@ -69,6 +69,10 @@ export function useDay(day: string, currency: string, drawers: DrawersState) {
       cardPayments: rowsOf(page, 'card-payments').map(([terminalId, at, amountMinor]) => ({
         terminalId: String(terminalId),
         at: String(at),
+        amountMinor: Number(amountMinor),
+      })),
+      stripe: rowsOf(page, 'stripe-by-till').map(([terminalId, amountMinor]) => ({
+        terminalId: String(terminalId),
         amountMinor: Number(amountMinor),
       })),
       isOver: day < drawers.today,

@@ -244,6 +244,11 @@ export const reportTitles: Catalogue['exportText']['tables']['reports'] = {
     question: 'Was wurde an einem Tag mit Karte bezahlt und erstattet?',
     about: 'Am letzten Tag des Zeitraums, nach Kasse und Uhrzeit.',
   },
+  'stripe-by-till': {
+    sheet: 'Stripe',
+    question: 'Wie viel wurde über Stripe bezahlt?',
+    about: 'Abzüglich der Erstattungen, nach buchender Kasse.',
+  },
   journal: {
     sheet: 'Journal',
     question: 'Was bekommt die Buchhaltung?',

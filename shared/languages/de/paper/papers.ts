@@ -87,6 +87,7 @@ export const paperText: Catalogue['paperText'] = {
   depositReceipt: 'Anzahlung',
   validUntil: day => `Gültig bis ${day}`,
   noExpiry: 'Unbefristet',
+  refundFailed: 'Fehlgeschlagene Kartenerstattung',
   creditTaken: card => `${card}, zurückgebucht`,
   deposit: method => `Anzahlung, ${method}`,
   leftToPay: 'Noch zu zahlen',

@@ -64,6 +64,7 @@ const payments = {
   direction: '„in“, oder „out“ bei Erstattung.',
   method: '„cash“, „card“, „gift“, „voucher“, „transfer“ oder „invoice“.',
   method_name: 'Der Name einer eigenen Zahlart. Ihre Kennung beginnt mit own:.',
+  provider: 'stripe bei Kartenzahlungen und Erstattungen über Stripe.',
   ...when,
   ...who,
   receipt: 'Die Belegnummer.',

@@ -242,6 +242,11 @@ export const reportTitles = {
     question: 'Which card payments and refunds did a day have?',
     about: 'Those of the period’s last day, by till and time.',
   },
+  'stripe-by-till': {
+    sheet: 'Stripe',
+    question: 'How much was paid through Stripe?',
+    about: 'Less refunds, by the till that recorded it.',
+  },
   journal: {
     sheet: 'Journal',
     question: 'What does the accountant get?',

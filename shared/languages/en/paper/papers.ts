@@ -90,6 +90,7 @@ export const paperText = {
   depositReceipt: 'Deposit',
   validUntil: (day: string) => `Valid until ${day}`,
   noExpiry: 'No expiry date',
+  refundFailed: 'Card refund that failed',
   creditTaken: (card: string) => `${card}, credit taken back`,
   deposit: (method: string) => `Deposit, ${method}`,
   leftToPay: 'Balance due',

@@ -61,6 +61,7 @@ const payments = {
   direction: 'in for a payment, or out for a refund.',
   method: 'cash, card, gift, voucher, transfer or invoice.',
   method_name: 'The name of one of the venue’s own methods, whose ids begin with own:.',
+  provider: 'stripe for a card payment or refund that went through Stripe.',
   ...when,
   ...who,
   receipt: 'The receipt number.',

@@ -36,6 +36,44 @@ function partlyOver(recording: Recording) {
   order.lines = [...order.lines.slice(0, 1), ...later]
 }
 
+const stripe = { intentId: 'pi_3QxGallery' }
+
+/** The same order, paid with a payment link. */
+const paidOnline =
+  (more = {}) =>
+  ({ answers }: Recording) => {
+    const view = answers['orders.view'].value
+    const card = { method: 'card', stripe, reference: stripe.intentId, tenderedMinor: undefined, ...more }
+    for (const payment of [...view.order.payments, ...(view.firstPayments ?? [])])
+      Object.assign(payment, card)
+  }
+
+/** One refund has failed and is due again, and another is waiting for funds. */
+function refundFailed(recording: Recording) {
+  paidOnline()(recording)
+  const { order } = recording.answers['orders.view'].value
+  const money = { method: 'card', amountMinor: 10_00, at: order.startedAt } as const
+  const refund = { ...money, stripe, lines: [], by: order.seller }
+  const reopens = { refundId: 'first.1', paymentId: `${order.orderId}.1`, owedIn: 'first' }
+  order.payments.push({
+    ...money,
+    paymentId: 'failed.1',
+    status: 'captured',
+    isDeposit: true,
+    isCreditTakenBack: true,
+    takenIn: 'failed',
+  })
+  order.refunds.push(
+    { ...refund, refundId: 'first.1', operationId: 'first' },
+    { ...refund, refundId: 'failed.due', operationId: 'failed', status: 'due', isDeposit: true, reopens },
+    { ...refund, refundId: 'second.1', operationId: 'second', amountMinor: 5_00 },
+  )
+  const refunds = [{ refundId: 'second.1', waitsFor: 'funds' }]
+  Object.assign(recording.answers, {
+    'payments.state': { mode: 'simulation', links: [], alerts: [], batches: [], refunds },
+  })
+}
+
 const list = {
   path: '/orders',
   answers: {
@@ -71,6 +109,26 @@ export const states: Record<string, GalleryState> = {
     path: '/orders/:order',
     keys: ['1', 'Alt+r'],
     shows: ({ ordersText }) => ordersText.leave,
+  },
+  'order/stripe-refund': {
+    path: '/orders/:order',
+    change: paidOnline(),
+    keys: ['1', 'Alt+r'],
+    shows: ({ ordersText }) => ordersText.stripe.back.ready(''),
+  },
+  'order/stripe-failed': {
+    path: '/orders/:order',
+    change: refundFailed,
+    keys: ['Alt+b'],
+    shows: ({ ordersText }) => ordersText.stripe.funds,
+  },
+  'order/stripe-disputed': {
+    path: '/orders/:order',
+    change: paidOnline({
+      frozen: { why: 'disputed', returnedMinor: 0, respondBy: '2026-03-26T23:00:00.000Z' },
+    }),
+    keys: ['Alt+v'],
+    shows: ({ ordersText }) => ordersText.stripe.frozen,
   },
   'order/imported': {
     path: '/orders/:order',

@@ -4,6 +4,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, PaymentMethod } from '#shared/orders/order'
 import { isThirdParty, mustChooseRefund, owedBy, traitsOf } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
+import { isReadyForStripe } from '#shared/orders/stripe-refunds'
 import { sum } from '#shared/orders/worth'
 import { drivesCards } from '../../../stores/card-terminal'
 import { inCash } from '../../../stores/terminal'
@@ -11,15 +12,19 @@ import { terminal } from '../../../transport'
 import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { methodNamed } from '../../../ui/text/method-names'
+import { stripeSentences } from './money-back'
 import { steps } from './steps'
 
 /* One-key actions for a customer whose performance was cancelled or postponed. */
 
-/** All refunds due on an order, by payment method. Cash is rounded to the amount that will be paid. */
-function dueByMethod({ payments, refunds, currency }: Order): [PaymentMethod, number][] {
-  const due = [...payments, ...refunds.map(refund => ({ ...refund, method: owedBy(refund) }))].filter(
+const dueOn = ({ payments, refunds }: Order) =>
+  [...payments, ...refunds.map(refund => ({ ...refund, method: owedBy(refund) }))].filter(
     ({ status }) => status === 'due' || status === 'refund-due',
   )
+
+/** An order's refunds due, by payment method. Cash is rounded to the amount that will be paid. */
+function dueByMethod(order: Order, due = dueOn(order)): [PaymentMethod, number][] {
+  const { currency } = order
   return [...new Set(due.map(refund => refund.method))].map(method => {
     const amounts = due.filter(refund => refund.method === method).map(refund => refund.amountMinor)
     return [method, sum(method === 'cash' ? amounts.map(minor => inCash(minor, currency)) : amounts)]
@@ -44,12 +49,21 @@ export const dueInWords = (order: Order): string =>
 export const leavesAtOnce = (order: Order): boolean =>
   dueFromShops(order).length === 0 &&
   !mustChooseRefund(order.payments) &&
-  dueByMethod(order).every(([method]) => method === 'cash' || (method === 'card' && drivesCards()))
+  dueOn(order).every(due =>
+    due.stripe
+      ? isReadyForStripe(order, due)
+      : due.method === 'cash' || (due.method === 'card' && drivesCards()),
+  )
 
 export function payBack(order: Order): void {
   const { orderId, currency } = order
-  const next = dueByMethod(order)
+  const due = dueOn(order)
+  const next = dueByMethod(
+    order,
+    due.filter(({ stripe }) => !stripe),
+  )
     .map(([method, minor]) => ordersText[method === 'cash' ? 'handOut' : 'toDrivenCard'](minor, currency))
+    .concat(stripeSentences(order, due))
     .join(' ')
   void steps.run({ orderId, act: 'paid-back', did: ordersText.did['paid-back'], next }, ids =>
     terminal.orders.paidBack(ids),

@@ -1,9 +1,12 @@
+import { merged } from '#shared/drawers/figures'
 import { payingStep } from '#shared/orders/flows'
 import type { Order, Refund } from '#shared/orders/order'
 import { dueWay } from '#shared/orders/payment-methods'
+import { isReadyForStripe, isThroughStripe, obstacleTo } from '#shared/orders/stripe-refunds'
 import { sum } from '#shared/orders/worth'
 import { movedMinor } from '#shared/selling/cash'
 import { drivesCards } from '../../../stores/card-terminal'
+import { formatMoney } from '../../../ui/text'
 import { ordersText } from '../../../ui/text/later'
 import { methodNamed } from '../../../ui/text/method-names'
 
@@ -26,12 +29,29 @@ export const paysCash = (order: Order, operationId: string): boolean =>
       refund.method === 'cash' && refund.status !== 'due' && payingStep(order, refund) === operationId,
   )
 
+/** Says what happens to those of these refunds that go to Stripe payments. */
+export function stripeSentences(
+  order: Order,
+  parts: readonly Pick<Refund, 'stripe' | 'amountMinor'>[],
+): string[] {
+  const rows = parts.flatMap(({ stripe, amountMinor }) => {
+    if (!stripe || amountMinor === 0) return []
+    const is = obstacleTo(order, stripe) ?? 'ready'
+    return { is: is === 'ready' || is === 'needs-card' ? is : 'frozen', amountMinor } as const
+  })
+  return merged(rows, ['amountMinor'], ({ is }) => is).map(({ is, amountMinor }) =>
+    ordersText.stripe.back[is](formatMoney(amountMinor, order.currency)),
+  )
+}
+
 function sentenceOf(refund: Refund, order: Order): string {
   const [{ method, status, amountMinor, reference }, { currency }] = [refund, order]
+  if (isThroughStripe(refund) && (status !== 'due' || !isReadyForStripe(order, refund)))
+    return stripeSentences(order, [refund]).join(' ')
   if (status === 'due' && !dueWay(refund))
     return `${ordersText.isDueBack(amountMinor, currency, undefined)}. ${ordersText.chooseWayBack}`
   if (status === 'due')
-    return `${ordersText.isDueBack(amountMinor, currency, methodNamed(refund))}. ${method === 'card' || refund.postponedEventId ? '' : ordersText.notPaidYet}`.trim()
+    return `${ordersText.isDueBack(amountMinor, currency, methodNamed(refund))}. ${(method === 'card' && !refund.stripe) || refund.postponedEventId ? '' : ordersText.notPaidYet}`.trim()
   if (method === 'card' && !status && !reference)
     return ordersText[drivesCards() ? 'toDrivenCard' : 'toCard'](amountMinor, currency)
   return `${ordersText.did.refund(amountMinor, currency, methodNamed(refund))}.`

@@ -2,6 +2,7 @@ import { dueCalledOff } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
 import { dueWay, mustChooseRefund, owedBy, thirdPartyOf } from '#shared/orders/payment-methods'
 import { dueFromShops } from '#shared/orders/shop-money'
+import { isThroughStripe } from '#shared/orders/stripe-refunds'
 import { payoutOf, wayBack } from '#shared/orders/way-back'
 import { useSupervisor } from '../../../stores/approvals'
 import { drivesCards } from '../../../stores/card-terminal'
@@ -11,7 +12,8 @@ import { Callout } from '../../../ui/banner'
 import { ordersText } from '../../../ui/text/later'
 import { methodNamed } from '../../../ui/text/method-names'
 import { type ActFormProps, Form } from './form'
-import { AgencyWarning, Parts } from './refund-parts'
+import { stripeSentences } from './money-back'
+import { AgencyWarning, Parts, StripeNotes } from './refund-parts'
 import { runAndLeave, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
@@ -42,6 +44,7 @@ export function MoneyBackForm({
       thirdParty: thirdPartyOf(order),
       paid: [...order.payments, ...due],
       isDue: true,
+      isStripe: due.some(({ stripe }) => stripe),
     },
   )
   const shop = dueFromShops(order)[0]?.shop
@@ -53,19 +56,26 @@ export function MoneyBackForm({
   const parts = [
     ...order.payments
       .filter(({ status }) => status === 'refund-due')
-      .map(({ paymentId, method, amountMinor }) => ({ id: paymentId, method, amountMinor })),
+      .map(({ paymentId, method, amountMinor, stripe }) => ({ id: paymentId, method, amountMinor, stripe })),
     ...due.map(refund => {
-      const { refundId: id, amountMinor } = refund
+      const { refundId: id, amountMinor, stripe } = refund
       const method = way && diverted.includes(refund) ? way : owedBy(refund)
-      return { id, method, amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor }
+      return {
+        id,
+        method,
+        stripe,
+        amountMinor: method === 'cash' ? inCash(amountMinor, currency) : amountMinor,
+      }
     }),
   ]
-  const cardMinor = amountOf(parts.filter(({ method }) => method === 'card'))
+  const toStripe = parts.filter(isThroughStripe)
+  const cardMinor = amountOf(parts.filter(({ method, stripe }) => method === 'card' && !stripe))
   const isSent = cardMinor > 0 && drivesCards() && !(to?.method === 'card' && to.reference)
   const cashMinor = amountOf(parts.filter(({ method }) => method === 'cash'))
   const next = [
     cashMinor > 0 && ordersText.handOut(cashMinor, currency),
     isSent && ordersText.toDrivenCard(cardMinor, currency),
+    ...stripeSentences(order, toStripe),
   ]
   const [method, another] = new Set(parts.map(part => part.method))
   const deed =
@@ -108,6 +118,7 @@ export function MoneyBackForm({
           {back.referenceField}
         </>
       )}
+      <StripeNotes order={order} parts={toStripe} />
       {shop && (
         <Callout tone="warn" title={ordersText.dueFromShop(shop)}>
           {ordersText.confirmBeforeShop}

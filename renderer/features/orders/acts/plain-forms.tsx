@@ -17,7 +17,7 @@ import { isLate } from '../rules/acts'
 import { placesOf } from '../rules/refund'
 import { leavesPartyCode } from '../rules/scanned-in'
 import { type ActFormProps, Form, isPartChosen } from './form'
-import { Parts } from './refund-parts'
+import { Parts, StripeNotes } from './refund-parts'
 import { leaveWhenDone, runAndLeave, steps } from './steps'
 
 const minuteMs = 60_000
@@ -41,7 +41,12 @@ export function VoidForm(props: ActFormProps) {
   })
   const parts = firstPayments
     .filter(({ status }) => status === 'captured')
-    .map((payment, n) => ({ id: `${n}`, method: wayBack(payment).method, amountMinor: payment.amountMinor }))
+    .map((payment, n) => ({
+      id: `${n}`,
+      method: wayBack(payment).method,
+      amountMinor: payment.amountMinor,
+      stripe: payment.stripe,
+    }))
   const confirm = () =>
     runAndLeave(onLeave, { orderId, act: 'void', did: ordersText.did.void(number) }, async ids => {
       const approval = await supervisor.approve(orderId)
@@ -77,6 +82,7 @@ export function VoidForm(props: ActFormProps) {
         {order.blank === undefined ? ordersText.voidWay : ordersText.voidOfManualTicket}
       </p>
       <Parts parts={parts} currency={currency} />
+      <StripeNotes order={order} parts={parts} />
     </Form>
   )
 }

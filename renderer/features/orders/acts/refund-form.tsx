@@ -10,7 +10,7 @@ import {
   refundableMinor,
 } from '#shared/orders/order-rules'
 import { mustChooseRefund, thirdPartyOf } from '#shared/orders/payment-methods'
-import { waysBack, waysOwed } from '#shared/orders/way-back'
+import { waysBack, waysOwed, waysTo } from '#shared/orders/way-back'
 import { refundParts, sum, worthOf } from '#shared/orders/worth'
 import { restOfSeasonTickets } from '#shared/seasons/card'
 import { goodsInShort } from '../../../sale/rules/goods'
@@ -24,7 +24,7 @@ import { methodNamed } from '../../../ui/text/method-names'
 import { brokenTermsMinor, placesOf } from '../rules/refund'
 import { savedOn } from '../rules/season-saving'
 import { type ActFormProps, Form, Sum } from './form'
-import { AgencyWarning, Parts } from './refund-parts'
+import { AgencyWarning, Parts, StripeNotes } from './refund-parts'
 import { runAndLeave, withStoredCode } from './steps'
 import { useWayBack } from './use-way-back'
 
@@ -48,7 +48,10 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
   const amountMinor = (ticketsMinor ?? 0) + forGoodsMinor
   const hasGoods = chosenGoods.length > 0
   const returned = { lines: chosen, goods: chosenGoods }
-  const back = useWayBack(waysBack({ ...order, payments }, amountMinor, returned), currency, {
+  const asFirstPaid = { ...order, payments }
+  const came = waysBack(asFirstPaid, amountMinor, returned)
+  const back = useWayBack(came, currency, {
+    isStripe: payments.some(({ stripe, status }) => stripe && status === 'captured'),
     mustChoose: mustChooseRefund(payments),
     thirdParty: thirdPartyOf(order),
     paid: payments,
@@ -133,6 +136,9 @@ export function RefundForm({ view, chosen, chosenGoods, busy, onLeave }: ActForm
         />
       </div>
       {back.referenceField}
+      {!isWrong && !back.isUnchosen && (
+        <StripeNotes order={order} parts={to ? waysTo(asFirstPaid, amountMinor, returned, to) : came} />
+      )}
     </Form>
   )
 }

@@ -10,6 +10,7 @@ import { ordersText } from '../../../ui/text/later'
 import { methodLabel } from '../../../ui/text/method-names'
 import { useRead } from '../../../ui/use-latest'
 import { agencyWarning } from './agency-warning'
+import { stripeSentences } from './money-back'
 
 interface RefundPart {
   id: string
@@ -30,6 +31,20 @@ export function Parts({ parts, currency }: { parts: readonly RefundPart[]; curre
     </ul>
   )
 }
+
+/** Says what will happen to the parts of a refund that go to Stripe payments. */
+export const StripeNotes = ({
+  order,
+  parts,
+}: {
+  order: Order
+  parts: Parameters<typeof stripeSentences>[1]
+}) =>
+  stripeSentences(order, parts).map(sentence => (
+    <p key={sentence} className="text-label">
+      {sentence}
+    </p>
+  ))
 
 /** A warning shown in every refund form if an agency took the payment. `parts` is empty unless *Agency* is chosen. */
 export function AgencyWarning({ order, parts }: { order: Order; parts: readonly RefundPart[] }) {

@@ -25,6 +25,7 @@ const usualWays: readonly RefundMethodChoice[] = ['cash', 'card', 'gift', 'trans
  * @param thirdParty the refund method of a third party that holds the money
  * @param paid the order's payments. Those of the venue's own methods that they used are offered too
  * @param isDue the form pays a refund that is already due
+ * @param isStripe a card refund goes through Stripe. A reference would record it as made by hand, and send no money
  */
 export function useWayBack(
   came: ReturnType<typeof waysBack>,
@@ -36,6 +37,7 @@ export function useWayBack(
     thirdParty = undefined as RefundMethodChoice | undefined,
     paid = [] as readonly { method: string }[],
     isDue = false,
+    isStripe = false,
   } = {},
 ) {
   const [isUnchosen, setUnchosen] = useState(
@@ -99,7 +101,7 @@ export function useWayBack(
       onValue={chooseWay}
     />
   )
-  const referenceField = (way === 'card' || way === 'gift' || way === 'transfer' || isOwn) && (
+  const referenceField = ((way === 'card' && !isStripe) || way === 'gift' || way === 'transfer' || isOwn) && (
     <TextField
       key={way}
       autoFocus={way === 'gift' && isPicked}

@@ -1,12 +1,14 @@
 import { useEffect, useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { linesLost, unplaced } from '#shared/cancelling/called-off'
+import { amountOf } from '#shared/drawers/figures'
 import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
 import type { OrderView } from '#shared/orders/find-orders'
 import { netRefunds, owedIn } from '#shared/orders/gift-credit'
 import type { OrderStep } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { dueWay } from '#shared/orders/payment-methods'
+import { replacesFailed } from '#shared/orders/stripe-refunds'
 import { placesInWords } from '../../../sale/rules/row-seats'
 import { useEvents } from '../../../stores/events'
 import { useUser } from '../../../stores/session'
@@ -15,6 +17,7 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { performanceName, shortDay, timeOfDay } from '../../../ui/dates'
 import { orderPath } from '../../../ui/paths'
+import { formatMoney } from '../../../ui/text'
 import { laterText, ordersText } from '../../../ui/text/later'
 import { methodNamed } from '../../../ui/text/method-names'
 import { placeWords } from '../rules/place-words'
@@ -107,6 +110,36 @@ export function CalledOffCallouts({ view: { order, losses, postponed } }: { view
               : text.noPlace}
         </Callout>
       ))}
+    </>
+  )
+}
+
+/** Warns about a Stripe payment that can no longer be refunded here, and about a refund that failed. */
+export function StripeCallouts({ order }: Pick<OrderView, 'order'>) {
+  const timeZone = useTimeZone()
+  const words = ordersText.stripe
+  const money = (minor: number) => formatMoney(minor, order.currency)
+  const failedMinor = amountOf(
+    order.refunds.filter(one => one.status === 'due' && replacesFailed(order, one)),
+  )
+  return (
+    <>
+      {order.payments.map(
+        ({ paymentId, amountMinor, frozen }) =>
+          frozen && (
+            <Callout key={paymentId} tone="danger" title={words[frozen.why](money(amountMinor))}>
+              {frozen.respondBy &&
+                `${words.respondBy(`${shortDay(frozen.respondBy, timeZone)} ${timeOfDay(frozen.respondBy, timeZone)}`)} `}
+              {frozen.returnedMinor > 0 && `${words.returned(money(frozen.returnedMinor))} `}
+              {words.frozen}
+            </Callout>
+          ),
+      )}
+      {failedMinor > 0 && (
+        <Callout tone="warn" title={words.dueAgain(money(failedMinor))}>
+          {words.payAgain}
+        </Callout>
+      )}
     </>
   )
 }

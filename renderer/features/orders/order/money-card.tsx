@@ -7,10 +7,13 @@ import { type Order, type Payment, type Refund, ticketsMinor } from '#shared/ord
 import { capturedMinor, dueBackMinor, isSomething, returnedMinor } from '#shared/orders/order-rules'
 import { orderStates } from '#shared/orders/order-states'
 import { dueWay, traitsOf } from '#shared/orders/payment-methods'
+import { hasFailed, isFailedRefund, isThroughStripe } from '#shared/orders/stripe-refunds'
 import { taxesIn } from '#shared/orders/taxes'
+import type { PaymentsState } from '#shared/payments/contract'
 import { handedMinor, roundingIn } from '#shared/selling/cash'
 import { includedTaxes, taxWithRate } from '../../../sale/rules/bill'
 import { goodsInShort } from '../../../sale/rules/goods'
+import { usePayments } from '../../../stores/payments'
 import { useTimeZone } from '../../../stores/terminal'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
@@ -100,11 +103,30 @@ export function MoneyCard({ order }: { order: Order }) {
   )
 }
 
+/** How far Stripe has got with a refund that it has not completed. */
+function queueState(stripe: PaymentsState | undefined, refundId: string) {
+  const queued = stripe?.refunds.find(one => one.refundId === refundId)
+  return queued && ordersText.stripe[queued.waitsFor === 'funds' ? 'funds' : 'onItsWay']
+}
+
 function PaymentRow({ payment, currency }: { payment: Payment; currency: string }) {
+  const stripe = usePayments()
   const { status, amountMinor, tenderedMinor, cardLastFour, reference, receipt } = payment
   const state = ordersText.paymentStatus[status]
   const change = (tenderedMinor ?? amountMinor) - amountMinor
+  if (isFailedRefund(payment))
+    return (
+      <Row
+        name={ordersText.stripe.cameBack}
+        detail={<Details at={payment.at} parts={[receipt]} />}
+        minor={amountMinor}
+        currency={currency}
+      />
+    )
   const details = [
+    payment.stripe && ordersText.stripe[payment.askedAt ? 'reader' : 'online'],
+    payment.stripe && stripe?.mode === 'simulation' && ordersText.stripe.simulation,
+    queueState(stripe, payment.paymentId),
     payment.isCreditTakenBack ? ordersText.credit.takenBack : payment.isDeposit && ordersText.deposit.name,
     change > 0 && ordersText.tendered(handedMinor(payment), change, currency),
     cardLastFour && ordersText.lastFour(cardLastFour),
@@ -131,7 +153,16 @@ function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
     manualTicket !== undefined && orderStatus === 'void' ? ordersText.unbooked : ordersText.givenBack
   const { method, status, amountMinor, reference, receipt, reason } = refund
   const way = status === 'due' ? dueWay(refund) : method
-  const parts = [reference, receipt, status === 'due' && ordersText.refundDue, reason]
+  const stripe = usePayments()
+  const progress = hasFailed(order, refund) ? ordersText.stripe.failed : queueState(stripe, refund.refundId)
+  const parts = [
+    isThroughStripe(refund) && 'Stripe',
+    progress,
+    reference,
+    receipt,
+    status === 'due' && ordersText.refundDue,
+    reason,
+  ]
   return (
     <Row
       name={
@@ -145,7 +176,7 @@ function RefundRow({ refund, order }: { refund: Refund; order: Order }) {
       detail={<Details at={refund.at} parts={parts} />}
       {...(method !== 'donation' && { minor: -amountMinor })}
       currency={currency}
-      tone={status === 'due' ? 'text-warn' : ''}
+      tone={status === 'due' || progress ? 'text-warn' : ''}
     />
   )
 }

@@ -28,7 +28,14 @@ import { MailCallout, MailCard } from '../documents/mail-card'
 import { Empty } from '../find/find-page'
 import { GivenUp, MayLackSteps, MissingOrder, MissingSteps, useGivenUp } from '../find/missing-order'
 import { SearchBar } from '../find/search-bar'
-import { CalledOffCallouts, ChangedElsewhere, OverCallout, PaperCallout, UsedCallout } from './callouts'
+import {
+  CalledOffCallouts,
+  ChangedElsewhere,
+  OverCallout,
+  PaperCallout,
+  StripeCallouts,
+  UsedCallout,
+} from './callouts'
 import { GoodsCard } from './goods-card'
 import { MoneyCard } from './money-card'
 import { TicketsCard } from './tickets-card'
@@ -87,6 +94,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
           <PaperCallout key={`${scans} ${code}`} view={view} code={code} />
         )}
         <CalledOffCallouts view={view} />
+        <StripeCallouts order={order} />
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
         <OverCallout over={view.over} />

@@ -6,6 +6,7 @@ import type { FileChange } from '#shared/orders/old-ticket'
 import type { TicketLine } from '#shared/orders/order'
 import { isSomething } from '#shared/orders/order-rules'
 import { dueWay } from '#shared/orders/payment-methods'
+import { isFailedRefund } from '#shared/orders/stripe-refunds'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
@@ -87,7 +88,13 @@ function whoOf({ what, who, terminalId }: TimelineItem): string {
 
 function toneOf({ what }: TimelineItem): Tone {
   if (what === 'sold' || what === 'sale') return 'ok'
-  if (what === 'begun' || what === 'payment-begun' || what === 'payment-refund-due') return 'warn'
+  if (
+    what === 'begun' ||
+    what === 'payment-begun' ||
+    what === 'payment-refund-due' ||
+    what === 'refund-failed'
+  )
+    return 'warn'
   if (what === 'reserved' || what === 'invoiced' || what === 'reservation-extended') return 'accent'
   return 'neutral'
 }
@@ -129,9 +136,11 @@ function detailsOf(
     ...payments
       .filter(isSomething)
       .map(payment =>
-        payment.isCreditTakenBack
-          ? ordersText.credit.did(payment.amountMinor, currency)
-          : detail.money(payment.amountMinor, currency, methodNamed(payment)),
+        isFailedRefund(payment)
+          ? formatMoney(payment.amountMinor, currency)
+          : payment.isCreditTakenBack
+            ? ordersText.credit.did(payment.amountMinor, currency)
+            : detail.money(payment.amountMinor, currency, methodNamed(payment)),
       ),
     ...refunds
       .filter(({ amountMinor, reopens, dueSince }) => amountMinor > 0 && !(reopens && dueSince))

@@ -5,7 +5,7 @@ import type { OrderView } from '#shared/orders/find-orders'
 import type { Order, Payment } from '#shared/orders/order'
 import { dueBackMinor, keptLines, openCard, withoutLines } from '#shared/orders/order-rules'
 import { stateOf } from '#shared/orders/order-states'
-import { canBeVoided, dueFromThirdParty, traitsOf } from '#shared/orders/payment-methods'
+import { canBeCorrected, canBeVoided, dueFromThirdParty } from '#shared/orders/payment-methods'
 import { allows, type StepName } from '#shared/orders/steps'
 import type { Chord } from '../../../ui/chord'
 
@@ -225,7 +225,7 @@ export function isLate(
 /** Payments that could have been recorded with the wrong method. */
 export function correctable({ payments }: Order): Payment[] {
   return payments.filter(
-    payment => payment.status === 'captured' && payment.amountMinor > 0 && traitsOf(payment).isCorrectable,
+    payment => payment.status === 'captured' && payment.amountMinor > 0 && canBeCorrected(payment),
   )
 }
 

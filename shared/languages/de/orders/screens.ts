@@ -185,6 +185,30 @@ export const ordersText: Catalogue['ordersText'] = {
     declined: 'nicht belastet',
   },
   refundDue: 'noch nicht ausgezahlt',
+  stripe: {
+    online: 'Stripe, online',
+    reader: 'Stripe-Lesegerät',
+    simulation: 'Simulation',
+    onItsWay: 'unterwegs',
+    funds: 'wartet auf Guthaben im Stripe-Konto',
+    failed: 'fehlgeschlagen',
+    cameBack: 'Von Stripe zurückgebucht',
+    dueAgain: sum => `Die Erstattung von ${sum} auf die Karte ist fehlgeschlagen.`,
+    payAgain: 'Sie ist wieder offen. Erstatten Sie erneut auf die Karte oder auf anderem Weg.',
+    disputed: sum => `Der Gast hat die Kartenzahlung über ${sum} angefochten.`,
+    refunded: sum => `Zur Kartenzahlung über ${sum} gibt es eine Erstattung im Stripe-Dashboard.`,
+    returned: sum => `${sum} sind auf die Karte zurückgegangen.`,
+    respondBy: when => `Antworten Sie bis ${when} im Stripe-Dashboard.`,
+    frozen: 'Die Kassen senden für diese Zahlung keine Erstattung.',
+    back: {
+      ready: sum =>
+        `${sum} gehen über Stripe auf die Karte zurück. Karte und Kartenterminal werden nicht gebraucht.`,
+      'needs-card': sum =>
+        `${sum} wurden mit Interac bezahlt. Für die Erstattung auf die Karte muss der Gast sie an einem Stripe-Lesegerät vorlegen.`,
+      frozen: sum =>
+        `Für ${sum} wird kein Geld gesendet, weil die Zahlung angefochten oder im Stripe-Dashboard erstattet wurde.`,
+    },
+  },
   invoiceOf: (number, name) => `Rechnung ${number} · ${name}`,
   timeline: 'Verlauf',
   what: {
@@ -246,7 +270,11 @@ export const ordersText: Catalogue['ordersText'] = {
     got: what => `Erhalten: ${what}`,
     moved: (from, to) => `${from} → ${to}`,
     with: number => `mit ${number}`,
-    word: { device: 'laut Kartenterminal', supervisor: 'von einer Aufsicht bestätigt' },
+    word: {
+      device: 'laut Kartenterminal',
+      supervisor: 'von einer Aufsicht bestätigt',
+      stripe: 'von Stripe bestätigt',
+    },
     added: n => `${tickets(n)} dazu`,
     byFile: {
       buyer: 'auf einen anderen Namen',

@@ -199,6 +199,30 @@ export const ordersText = {
     declined: 'not charged',
   },
   refundDue: 'not yet refunded',
+  stripe: {
+    online: 'Stripe, online',
+    reader: 'Stripe reader',
+    simulation: 'simulation',
+    onItsWay: 'on its way',
+    funds: 'waiting for funds in the Stripe balance',
+    failed: 'failed',
+    cameBack: 'Returned by Stripe',
+    dueAgain: (sum: string) => `The card refund of ${sum} failed.`,
+    payAgain: 'It is due again. Send it to the card once more, or refund it by another method.',
+    disputed: (sum: string) => `The customer has disputed the card payment of ${sum}.`,
+    refunded: (sum: string) => `The card payment of ${sum} has a refund that was made in Stripe’s dashboard.`,
+    returned: (sum: string) => `${sum} has gone back to the card.`,
+    respondBy: (when: string) => `Respond in Stripe’s dashboard by ${when}.`,
+    frozen: 'The tills will not send a refund for this payment.',
+    back: {
+      ready: (sum: string) =>
+        `${sum} goes back to the card through Stripe. You do not need the card or a card terminal.`,
+      'needs-card': (sum: string) =>
+        `${sum} was paid by Interac. To refund it to the card, the customer must present that card at a Stripe reader.`,
+      frozen: (sum: string) =>
+        `No money is sent for ${sum}, because the payment was disputed or refunded in Stripe’s dashboard.`,
+    },
+  },
   invoiceOf: (number: string, name: string) => `Invoice ${number} · ${name}`,
   timeline: 'History',
 
@@ -275,10 +299,11 @@ export const ordersText = {
     got: (what: string) => `Received: ${what}`,
     moved: (from: string, to: string) => `${from} → ${to}`,
     with: (number: string) => `with ${number}`,
-    word: { device: 'as shown on the card terminal', supervisor: 'confirmed by a supervisor' } as Record<
-      string,
-      string
-    >,
+    word: {
+      device: 'as shown on the card terminal',
+      supervisor: 'confirmed by a supervisor',
+      stripe: 'confirmed by Stripe',
+    } as Record<string, string>,
     added: (n: number) => `${tickets(n)} added`,
     byFile: { buyer: 'customer changed', barcode: 'new barcode', paid: 'now paid', unpaid: 'now unpaid' },
     afterDeclined: 'replacing a card payment that failed',

@@ -16,6 +16,8 @@ const part = z.looseObject({
   shop: z.string().optional(),
   /** The refund is due through Stripe, so the bank must not pay it. Only `ready` ones can be paid without further steps. */
   throughStripe: z.enum(['ready', 'needs-card', 'disputed', 'refunded']).optional(),
+  /** The refund is due again, because Stripe failed to pay it. */
+  hasFailed: z.boolean().optional(),
   /** These three fields let the bank find the payment. */
   paidAt: z.string().optional(),
   reference: z.string().optional(),

@@ -16,7 +16,7 @@ import type { Order, PaymentMethod, Refund } from '#shared/orders/order'
 import { isSamePlace, isSomething, keptLines, withoutLines } from '#shared/orders/order-rules'
 import { isRefundedBy, owedBy } from '#shared/orders/payment-methods'
 import { referenceOf } from '#shared/orders/shop-money'
-import { obstacleTo } from '#shared/orders/stripe-refunds'
+import { isThroughStripe, obstacleTo, replacesFailed } from '#shared/orders/stripe-refunds'
 import { ticketIdOf } from '#shared/orders/ticket-id'
 import { waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
@@ -189,7 +189,10 @@ function rowOf(
         const { method, amountMinor, status } = refund
         if (status !== 'due') return { method, amountMinor, state: 'paid' }
         const payer = refund.stripe
-          ? { throughStripe: obstacleTo(order, refund.stripe) ?? ('ready' as const) }
+          ? {
+              throughStripe: obstacleTo(order, refund.stripe) ?? ('ready' as const),
+              hasFailed: replacesFailed(order, refund),
+            }
           : { ...paymentBy(order, method), ...(shop && method !== 'cash' && { shop }) }
         return { method: owedBy(refund), amountMinor, state: 'due', ...payer }
       }),
@@ -229,7 +232,7 @@ const wasPaidAtWindow = (refund: Refund): boolean =>
   refund.status !== 'due' &&
   isSomething(refund) &&
   ['cash', 'card'].includes(refund.method) &&
-  !(refund.stripe && refund.method === 'card') &&
+  !isThroughStripe(refund) &&
   !keyNameOf(refund.by)
 
 /** Whether the customer returned the tickets, asked for a gift card or another date, or collected the refund. */
@@ -254,7 +257,9 @@ function wouldGetMinor({ order, lines: places }: EventParty): number {
 
 function paymentBy(order: Order, method: PaymentMethod) {
   const { payments, invoice } = order
-  const made = payments.filter(payment => isRefundedBy(payment, method) && payment.status === 'captured')
+  const made = payments.filter(
+    payment => isRefundedBy(payment, method) && payment.status === 'captured' && !isThroughStripe(payment),
+  )
   return {
     paidAt: made[0]?.at,
     reference: [...made.map(refund => referenceOf(order, refund)), invoice?.number]

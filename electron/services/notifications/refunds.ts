@@ -1,6 +1,7 @@
 import { isCalledOff, paysOtherDate } from '#shared/cancelling/called-off'
 import type { Order, Refund, TicketLine } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
+import { hasFailed, replacesFailed } from '#shared/orders/stripe-refunds'
 import { sum } from '#shared/orders/worth'
 import { settingOf, type Touched } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
@@ -23,7 +24,7 @@ export function refundedLines(order: Order, refundIds: readonly string[]): Ticke
 
 /** The cancellation email already mentions this refund. */
 const isToldWithCancellation = (order: Order, refund: Refund): boolean =>
-  isCalledOff(order, refund) && !refund.postponedEventId && !refund.dueSince
+  isCalledOff(order, refund) && !refund.postponedEventId && !refund.dueSince && !replacesFailed(order, refund)
 
 /** Returns one cause for the refunds that a step has paid, and another for the refunds that are still due. */
 export function refundCauses(order: Order): TimedCause[] {
@@ -35,6 +36,7 @@ export function refundCauses(order: Order): TimedCause[] {
     refund =>
       Date.parse(refund.at) > erasedMs &&
       refund.amountMinor > 0 &&
+      !hasFailed(order, refund) &&
       !isToldWithCancellation(order, refund) &&
       !paysOtherDate(order, refund),
   )

@@ -1,4 +1,4 @@
-import { calledOffMinor, lossesAt, paysOtherDate } from '#shared/cancelling/called-off'
+import { calledOffMinor, isCalledOff, lossesAt, paysOtherDate } from '#shared/cancelling/called-off'
 import { mayGiveUp } from '#shared/cancelling/postponed'
 import { amountOf } from '#shared/drawers/figures'
 import type { Event } from '#shared/events/event'
@@ -10,11 +10,16 @@ import type { Order, Refund } from '#shared/orders/order'
 import { isSomething, keptLines } from '#shared/orders/order-rules'
 import { dueFromThirdParty, isOwnMethod, isThirdParty, thirdPartyOf } from '#shared/orders/payment-methods'
 import { shopThatPays, shopThatTook } from '#shared/orders/shop-money'
-import { wayBack } from '#shared/orders/way-back'
+import { isReadyForStripe, replacesFailed } from '#shared/orders/stripe-refunds'
+import { wayBack, waysOwed } from '#shared/orders/way-back'
 import { sum } from '#shared/orders/worth'
 import { hasKey } from '../../terminal/shops'
 import type { Uses } from '../../terminal/uses'
 import { otherDatesOf } from '../orders'
+
+/** Whether the venue sends this refund due through Stripe with all the others for its performance. */
+const comesUnasked = (order: Order, refund: Refund): boolean =>
+  isReadyForStripe(order, refund) && isCalledOff(order, refund) && !replacesFailed(order, refund)
 
 /** The paragraphs that tell a customer what a news item means for their payments and refunds, and what they can do. */
 export function whatToDo(
@@ -46,6 +51,8 @@ export function whatToDo(
         ? text.byOwnMethod(amount, refund.methodName ?? '')
         : text.ways[method](amount)
     })
+  const cardNeeded = (due: readonly Pick<Refund, 'stripe'>[]) =>
+    due.some(({ stripe }) => stripe?.isInterac) ? [text.bringCard] : []
   const choices = (event: Event) =>
     text.choices[otherDatesOf(sources, event).length > 0 ? 'withDate' : 'withoutDate']
 
@@ -59,11 +66,15 @@ export function whatToDo(
     const losses = lossesAt(order, event)
     const refunds = losses.flatMap(loss => loss.refunds).filter(isSomething)
     const paid = refunds.filter(refund => refund.status !== 'due')
-    const due = [
-      ...refunds.filter(refund => refund.status === 'due'),
-      { amountMinor: kept.length > 0 ? calledOffMinor(order, kept) : 0 },
-    ].filter(isSomething)
+    const unpaid = refunds.filter(refund => refund.status === 'due')
+    const coming = kept.length > 0 ? waysOwed(order, calledOffMinor(order, kept), { lines: kept }) : []
+    const toCard = [
+      ...unpaid.filter(refund => comesUnasked(order, refund)),
+      ...coming.filter(part => isReadyForStripe(order, part)),
+    ]
+    const due = [...unpaid, ...coming].filter(part => isSomething(part) && !toCard.includes(part))
     const facts = paid.length > 0 ? [text.ofOrder(order.number, ways(order, paid).join(' '))] : []
+    if (toCard.length > 0) facts.push(text.ofOrder(order.number, text.willGoToCard(money(order, toCard))))
     if (losses.some(loss => loss.exchange)) facts.push(text.ofOrder(order.number, text.exchanged))
     const deposit = { amountMinor: order.status === 'reserved' ? depositedMinor(order) : 0 }
     const nothingDue = isSomething(deposit)
@@ -76,7 +87,7 @@ export function whatToDo(
         facts: [...facts, text.ofOrder(order.number, text.byAgency(money(order, due), order.sellerName))],
       }
     return {
-      facts: [...facts, newsText.dueBack(order.number, money(order, due))],
+      facts: [...facts, newsText.dueBack(order.number, money(order, due)), ...cardNeeded(due)],
       advice: isPaidAtShop(order) ? text.askShop : text.choose(choices(event)),
     }
   }
@@ -121,6 +132,8 @@ export function whatToDo(
       .map(({ priceMinor }) => ({ amountMinor: priceMinor }))
     const facts = [
       ...(isDue || isDonated ? [] : ways(order, refunds)),
+      ...(isDue && refunds.some(refund => replacesFailed(order, refund)) ? [text.refundFailed] : []),
+      ...(isDue ? cardNeeded(refunds) : []),
       ...(donations.length > 0
         ? [hasReturned ? text.donationBack(money(order, donations)) : text.wasDonation]
         : []),
@@ -129,6 +142,8 @@ export function whatToDo(
     const byAgency = dueFromThirdParty(order).filter(refund => refunds.includes(refund))
     if (isDue && byAgency.length === refunds.length)
       return { facts: [...facts, text.byAgency(money(order, byAgency), order.sellerName)] }
+    if (isDue && refunds.every(refund => comesUnasked(order, refund)))
+      return { facts: [...facts, text.willGoToCard(money(order, refunds))] }
     const isShops = refunds
       .map(refund => shopThatPays(order, refund))
       .some(shop => (isDue ? hasKey(state, shop) : shop))

@@ -104,8 +104,10 @@ export function columnsOf(
       className: 'whitespace-pre',
       cell: party =>
         (list === 'bank' ? dueByBank(party) : moneyShown(party))
-          .map(({ amountMinor, method, shop, state }) => {
-            const way = party.state.startsWith('other-date') ? '' : (shop ?? methodLabel(method))
+          .map(({ amountMinor, method, shop, throughStripe, state }) => {
+            const way = party.state.startsWith('other-date')
+              ? ''
+              : (shop ?? (throughStripe ? 'Stripe' : methodLabel(method)))
             // The phone list has no status column.
             return `${list === 'phone' && state === 'paid' ? figures.paid : way}  ${formatMoney(amountMinor, currency)}`
           })

@@ -52,6 +52,14 @@ const guests =
     })
   }
 
+/** The card refunds go through Stripe: one is ready, one has failed, and two cannot be sent. */
+function throughStripe(recording: Recording) {
+  guests(true)(recording)
+  const { parties } = Object(recording.answers)['cancelling.concerned'] as { parties: ConcernedParty[] }
+  for (const [n, is] of (['ready', 'ready', 'needs-card', 'disputed'] as const).entries())
+    Object.assign(parties[n + 1]?.money[0] ?? {}, { method: 'card', throughStripe: is, hasFailed: n === 0 })
+}
+
 function moneyDue({ answers }: Recording) {
   const view = answers['orders.view'].value
   const { orderId, lines, totalMinor: amountMinor, refunds } = view.order
@@ -118,6 +126,22 @@ export const states: Record<string, GalleryState> = {
     change: guests(true),
     keys: ['Alt+k'],
     shows: ({ cancellingText }) => cancellingText.bank.book,
+  },
+  'cancelling/stripe': {
+    path: '/manage/events/cancel/:seated',
+    change: throughStripe,
+    keys: ['Alt+r'],
+    shows: ({ cancellingText }) => cancellingText.stripe.answers.yes,
+  },
+  'cancelling/stripe-progress': {
+    path: '/manage/events/cancel/:seated',
+    change(recording) {
+      guests(true)(recording)
+      const batches = [{ eventId: recording.seated.value.event.eventId, done: 112, total: 340 }]
+      const refunds = [{ orderId: 'order-1', amountMinor: 58_00, waitsFor: 'funds' }]
+      Object.assign(recording.answers, { 'payments.state': { links: [], alerts: [], batches, refunds } })
+    },
+    shows: ({ cancellingText }) => cancellingText.stripe.progress(112, 340),
   },
   'cancelling/telephone': {
     path: '/tonight/:seated/cancel',

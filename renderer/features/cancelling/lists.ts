@@ -16,7 +16,9 @@ export type CancellationListName = 'all' | 'phone' | 'bank'
 const goesByBank = ({ method }: MoneyPart) => method === 'card' || method === 'transfer'
 
 export const dueByBank = ({ money }: ConcernedParty): MoneyPart[] =>
-  money.filter(refund => refund.state === 'due' && goesByBank(refund) && !refund.shop)
+  money.filter(
+    refund => refund.state === 'due' && goesByBank(refund) && !refund.shop && !refund.throughStripe,
+  )
 
 /** The amounts that a row shows: the outstanding refunds, or the completed ones if none are outstanding. */
 export function moneyShown({ money, keptTickets }: ConcernedParty): MoneyPart[] {

@@ -21,6 +21,7 @@ import { BackLink } from '../settings/parts/back-link'
 import { Decision } from './decision'
 import { GuestLists } from './guest-lists'
 import { owedOf, sumsOf } from './lists'
+import { StripeRefunds } from './stripe-refunds'
 import { useConcerned } from './use-concerned'
 
 const text = laterText.cancellingText
@@ -56,6 +57,9 @@ function Cancelling({ answer, state, run }: ReturnType<typeof useConcerned>) {
         <FailureCallout state={state} />
         <Standing concerned={answer} isManager={isManager} />
         <Figures concerned={answer} />
+        {(answer.event.cancellation || answer.event.postponement) && (
+          <StripeRefunds concerned={answer} isManager={isManager} onChanged={run} />
+        )}
         {isManager && !answer.event.cancellation && <Decision concerned={answer} onDone={run} />}
         {isManager && (answer.event.cancellation || answer.event.postponement) && (
           <Link

@@ -73,7 +73,7 @@ export const cancellingText: Catalogue['cancellingText'] = {
   empty: {
     all: 'Niemand hat ein Ticket.',
     phone: 'Von den Betroffenen hat niemand eine Telefonnummer hinterlassen.',
-    bank: 'Auf Karten und Konten ist nichts zu erstatten.',
+    bank: 'Auf Karten und Konten ist nichts von Hand zu erstatten.',
   },
   find: 'Name, Platz, Nummer',
   several: n => `${orders(n)} passen. Wählen Sie mit ↑ und ↓, und drücken Sie Enter.`,
@@ -135,6 +135,22 @@ export const cancellingText: Catalogue['cancellingText'] = {
     answers: { yes: 'Als bezahlt buchen', no: 'Noch nicht' },
     did: n => `${orders(n)} als bezahlt gebucht.`,
     paidBefore: numbers => `Schon an einer Kasse erledigt; prüfen Sie, ob doppelt gezahlt wurde: ${numbers}`,
+  },
+  stripe: {
+    start: 'Stripe-Zahlungen erstatten…',
+    ready: (n, sum) => `${sum} für ${orders(n)} können direkt auf die Karten zurückgehen.`,
+    ask: (n, sum) => `${sum} für ${orders(n)} über Stripe erstatten? Das lässt sich nicht rückgängig machen.`,
+    answers: { yes: 'Auf die Karten erstatten', no: 'Noch nicht' },
+    progress: (done, all) => `Erstattung über Stripe: ${count(done)} von ${count(all)} erledigt`,
+    continues:
+      'Sie können diese Seite verlassen. Die Erstattungen laufen weiter, solange eine Kasse mit dem Stripe-Schlüssel läuft.',
+    unfunded: sum => `Erstattungen über ${sum} warten auf Guthaben in Ihrem Stripe-Konto.`,
+    addFunds:
+      'Laden Sie im Stripe-Dashboard Guthaben auf, dann zahlt Stripe sie aus. Erstatten Sie nicht auf anderem Weg.',
+    failed: 'Erstattung fehlgeschlagen und wieder offen:',
+    needsCard: 'Mit Interac bezahlt, der Gast muss die Karte mitbringen:',
+    frozen: 'Angefochten oder im Stripe-Dashboard erstattet:',
+    more: n => `und ${count(n)} weitere`,
   },
   window: {
     cancelled: (name, when) => `${name}, ${when}, ist abgesagt.`,

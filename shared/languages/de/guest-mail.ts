@@ -18,6 +18,10 @@ export const guestMailText: Catalogue['guestMailText'] = {
     transfer: amount => `${amount} gehen auf Ihr Konto zurück. Das kann einige Tage dauern.`,
     gift: amount => `${amount} wurden Ihrer Geschenkkarte gutgeschrieben.`,
   },
+  willGoToCard: amount =>
+    `${amount} erstatten wir auf die Karte, mit der Sie bezahlt haben. Sie müssen dafür weder zur Kasse kommen noch sich melden.`,
+  bringCard: 'Für eine Erstattung auf Ihre Interac-Karte bringen Sie diese bitte zur Kasse mit.',
+  refundFailed: 'Die Erstattung auf Ihre Karte ist leider fehlgeschlagen.',
   byOwnMethod: (amount, method) => `${amount} wurden per ${method} erstattet.`,
   newGift: amount =>
     `${amount} wurden einer neuen Geschenkkarte gutgeschrieben. Falls Sie sie noch nicht haben, erhalten Sie sie mit Ihrer Auftragsnummer an der Kasse.`,

@@ -75,7 +75,7 @@ export const cancellingText = {
   empty: {
     all: 'There are no ticket holders.',
     phone: 'None of the customers who need to be contacted has a telephone number.',
-    bank: 'No refunds are due to cards or bank accounts.',
+    bank: 'There are no card or bank refunds to make by hand.',
   },
   find: 'Name, seat or number',
   several: (n: number) => `${orders(n)} match. Choose with ↑ and ↓, then press Enter.`,
@@ -141,6 +141,21 @@ export const cancellingText = {
     did: (n: number) => `${orders(n)} marked as paid.`,
     paidBefore: (numbers: string) =>
       `These orders had already been settled at a till. Check that they were not refunded twice: ${numbers}`,
+  },
+  stripe: {
+    start: 'Refund Stripe payments…',
+    ready: (n: number, sum: string) =>
+      `${sum} for ${orders(n)} can go straight back to the customers’ cards.`,
+    ask: (n: number, sum: string) => `Refund ${sum} for ${orders(n)} through Stripe? This cannot be undone.`,
+    answers: { yes: 'Refund to the cards', no: 'Not yet' },
+    progress: (done: number, all: number) => `Refunding through Stripe: ${count(done)} of ${orders(all)}`,
+    continues: 'You can leave this page. The refunds continue while any till with the Stripe key is running.',
+    unfunded: (sum: string) => `Refunds of ${sum} are waiting for funds in your Stripe balance.`,
+    addFunds: 'Add funds in Stripe’s dashboard, and Stripe will send them. Do not pay them in another way.',
+    failed: 'Refund failed and is due again:',
+    needsCard: 'Paid by Interac, so the customer must bring the card:',
+    frozen: 'Disputed, or refunded in Stripe’s dashboard:',
+    more: (n: number) => `and ${count(n)} more`,
   },
   window: {
     cancelled: (name: string, when: string) => `${name}, ${when}, has been cancelled.`,

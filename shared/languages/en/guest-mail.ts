@@ -18,6 +18,10 @@ export const guestMailText = {
       `${amount} is being refunded to your bank account. This may take a few days.`,
     gift: (amount: string) => `${amount} has been added to your gift card.`,
   },
+  willGoToCard: (amount: string) =>
+    `${amount} will be refunded to the card that you paid with. You do not need to visit or contact the box office for this.`,
+  bringCard: 'For a refund to your Interac card, please bring that card to the box office.',
+  refundFailed: 'We tried to refund your card, but the refund did not go through.',
   byOwnMethod: (amount: string, method: string) => `${amount} has been refunded by ${method}.`,
   newGift: (amount: string) =>
     `${amount} has been put on a new gift card. If you do not have it yet, you can collect it from the box office with your order number.`,

@@ -22,7 +22,7 @@ export async function expectDocumentTab(page: Page, act: () => Promise<unknown>)
  */
 export async function shownDocument(page: Page, act: () => Promise<unknown>): Promise<SavedFile> {
   const app = desktopOf(page)
-  const document = await (app ? handedToViewer(app, act) : withoutTab(page, act))
+  const document = await (app ? handedToSystem(app, act).then(fileAt) : withoutTab(page, act))
   expect(document.bytes.toString('latin1', 0, 5)).toBe('%PDF-')
   return document
 }
@@ -38,8 +38,8 @@ async function withoutTab(page: Page, act: () => Promise<unknown>): Promise<Save
   return savedFile(page, act)
 }
 
-/** Replaces the system viewer with a stub that only records the document's path. */
-async function handedToViewer(app: ElectronApplication, act: () => Promise<unknown>): Promise<SavedFile> {
+/** Replaces the system's opener with a stub. @returns the path, or on Linux also the URL, that it was given */
+export async function handedToSystem(app: ElectronApplication, act: () => Promise<unknown>): Promise<string> {
   const folder = await testFolder('viewer-')
   const note = join(folder, 'xdg-open.path')
   await writeFile(join(folder, 'xdg-open'), '#!/bin/sh\nprintf %s "$1" > "$0.path"\n', { mode: 0o755 })
@@ -59,5 +59,5 @@ async function handedToViewer(app: ElectronApplication, act: () => Promise<unkno
   await act()
   const noted = () => readFile(note, 'utf8').catch(() => '')
   await expect.poll(noted, 'a document for the viewer').not.toBe('')
-  return fileAt(await noted())
+  return noted()
 }

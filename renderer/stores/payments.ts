@@ -22,8 +22,8 @@ function follow() {
   }
 }
 
-/** The venue's Stripe mode, payment links, queued refunds and alerts. Undefined until loaded. */
-export function usePayments(): PaymentsState | undefined {
-  useEffect(follow, [])
-  return useStore(({ now }) => now)
+/** The venue's Stripe mode, payment links, queued refunds and alerts. Undefined until loaded, and if not wanted. */
+export function usePayments(isWanted = true): PaymentsState | undefined {
+  useEffect(() => (isWanted ? follow() : undefined), [isWanted])
+  return useStore(({ now }) => (isWanted ? now : undefined))
 }

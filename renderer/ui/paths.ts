@@ -77,3 +77,5 @@ export const productionReportPath = (productionId: string) =>
 export const circularPath = (eventId: string) => `/manage/events/write/${encodeURIComponent(eventId)}`
 
 export const seasonTicketPath = '/season-ticket'
+
+export const stripePath = '/manage/stripe'

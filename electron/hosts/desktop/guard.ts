@@ -1,5 +1,6 @@
 import { app, type Session, type WebContents } from 'electron'
 import type { Log } from '../../platform/logging/log'
+import { platform } from '../../platform/os'
 import { tell } from './dialogs'
 import { desktopText } from './users-choice'
 
@@ -8,6 +9,9 @@ import { desktopText } from './users-choice'
  * keep the kiosk's screen on. Every other permission is denied.
  */
 const GRANTED = new Set(['clipboard-sanitized-write', 'notifications', 'screen-wake-lock'])
+
+/** The only address that is handed to the system's browser: a payment page of the Stripe simulation on this computer. */
+const simulatedPaymentPage = /^http:\/\/127\.0\.0\.1:\d+\/pay\/plink_\w+$/
 
 /**
  * Restricts every page: no navigation to other URLs, no opening windows, no embedded pages, and no permissions beyond
@@ -59,6 +63,8 @@ function guardPage(
   })
   contents.setWindowOpenHandler(({ url }) => {
     if (isAllowed(url)) openLink(url)
+    else if (simulatedPaymentPage.test(url))
+      void platform.session.open(url).then(isOpen => isOpen || denied('window', url))
     // A page that cannot open a tab for a document falls back to downloading it.
     else if (!url.startsWith('blob:')) denied('window', url)
     return { action: 'deny' }

@@ -9,3 +9,16 @@ export const noPayments: PaymentsState = {
   alerts: [],
   batches: [],
 }
+
+/** The answer of a venue that has set up Stripe. */
+export const paymentsWith = (state: Partial<PaymentsState>) => ({
+  'payments.state': { ...noPayments, mode: 'live', hasKey: true, ...state },
+})
+
+export const exampleAmount = {
+  orderId: 'order',
+  number: 'T01-000042',
+  amountMinor: 114_00,
+  currency: 'EUR',
+  at: '2026-03-12T08:40:00.000Z',
+}

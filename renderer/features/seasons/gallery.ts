@@ -4,6 +4,7 @@ import type { Package } from '#shared/seasons/package'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { seasonTicketPath } from '../../ui/paths'
+import { paymentsWith } from '../payments/examples'
 import { packagePath, packagesPath } from './office/paths'
 
 const eventIds = ['kestrel-singers', 'salt-road-1', 'ferry', 'darragh-quintet', 'harbour-sinfonia']
@@ -122,6 +123,16 @@ export const states: Record<string, GalleryState> = {
       'seasons.foresee': foreseen,
     },
     shows: () => 'Tansey, Con',
+  },
+  'packages/links': {
+    path: packagePath('spring'),
+    answers: {
+      ...listed,
+      ...paymentsWith({}),
+      'seasons.subscribers': { subscribers, figures, before },
+      'seasons.foresee': foreseen,
+    },
+    shows: ({ stripeText }) => stripeText.manyLinks.send,
   },
   'packages/failing': {
     path: packagePath('gone'),

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { usePayments } from '../../stores/payments'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
 import { Tag } from '../../ui/chip'
@@ -7,6 +8,8 @@ import { Page } from '../../ui/page'
 import { stripeText as text } from '../../ui/text/later'
 import { useRead } from '../../ui/use-latest'
 import { useNow } from '../../ui/use-now'
+import { Alerts } from '../payments/alerts'
+import { paymentTroubles } from '../payments/troubles'
 import { AccountCard } from './account-card'
 import { KeyCard } from './key-card'
 
@@ -18,11 +21,18 @@ export function StripePage() {
   const [changes, setChanges] = useState(0)
   const now = useNow(readEveryMs)
   const { answer: setup, state } = useRead(() => terminal.stripe.setup(), `${changes} ${now}`)
+  const troubles = paymentTroubles(usePayments())
   const readAgain = () => setChanges(before => before + 1)
   return (
     <Page title={text.title} actions={<Tag tone="warn">{text.experimental}</Tag>}>
       <div className="min-h-0 grow overflow-y-auto">
         <div className="grid max-w-3xl gap-3">
+          <Alerts />
+          {troubles.map(({ is, says, next }) => (
+            <Callout key={is} tone="warn" title={says}>
+              {next}
+            </Callout>
+          ))}
           <p className="text-ink-soft">{text.intro}</p>
           {!setup && <FailureCallout state={state} />}
           {setup?.isPractice && !setup.account && (

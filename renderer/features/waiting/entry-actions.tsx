@@ -18,6 +18,7 @@ import { formatMoney } from '../../ui/text'
 import { laterText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
 import { usePageKeys } from '../../ui/use-page-keys'
+import { PaymentLink } from '../payments/payment-link'
 
 const text = laterText.waitingText
 
@@ -109,6 +110,7 @@ export function EntryActions(props: {
             {act('Delete', text.acts.remove, () => waiting.remove(step()), text.askRemove(name))}
           </>
         )}
+        {orderId && offer && <PaymentLink orderId={orderId} />}
       </div>
     </Card>
   )

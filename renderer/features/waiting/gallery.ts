@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { GalleryState } from '../../gallery/state'
+import { paymentsWith } from '../payments/examples'
 import { exampleList } from './example-lists'
 
 const path = '/tonight/:seated/waiting'
@@ -7,7 +8,7 @@ const path = '/tonight/:seated/waiting'
 export const states: Record<string, GalleryState> = {
   'waiting/full': {
     path,
-    answers: { 'waiting.list': exampleList },
+    answers: { 'waiting.list': exampleList, ...paymentsWith({}) },
     shows: ({ waitingText }) => waitingText.acts.passOn,
   },
   'waiting/empty': {

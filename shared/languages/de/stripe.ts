@@ -1,4 +1,5 @@
 import type { Catalogue } from '..'
+import { count, counted } from './format'
 
 export const stripeText: Catalogue['stripeText'] = {
   title: 'Stripe',
@@ -38,5 +39,75 @@ export const stripeText: Catalogue['stripeText'] = {
     hint: 'Der Schlüssel bleibt auf dieser Kasse und wird nie wieder angezeigt. Fügen Sie an jeder Kasse, die Stripe nutzt, einen ein.',
     save: 'Schlüssel prüfen und speichern',
     saved: 'Der Schlüssel hat alle Berechtigungen und wurde gespeichert.',
+  },
+  link: {
+    title: 'Zahlungslink',
+    send: 'Zahlungslink senden',
+    again: 'Link erneut senden',
+    open: (amount, when) => `Zahlungslink über ${amount} · gesendet ${when}`,
+    copy: 'Zahlungslink kopieren',
+    copied: 'Link kopiert',
+    simulation: 'Simulation',
+    openPage: 'Zahlungsseite öffnen',
+    noServer: 'Es ist kein Mailserver eingerichtet. Die E-Mail wartet deshalb im Postausgang.',
+    paying: 'Der Auftrag wird gerade online bezahlt.',
+    payingNext:
+      'Der Verkauf wird automatisch abgeschlossen, sobald Stripe die Zahlung bestätigt. Kassieren Sie nicht noch einmal.',
+    settle:
+      'Diese Online-Zahlung klärt sich normalerweise von selbst. Andernfalls kann die Leitung im Dashboard von Stripe nachsehen und das Ergebnis hier eintragen.',
+  },
+  manyLinks: {
+    title: 'Zahlungslinks',
+    linked: (linked, all) => `Unbezahlte Aufträge mit Zahlungslink: ${count(linked)} von ${count(all)}.`,
+    send: 'Zahlungslinks senden',
+    question: orders =>
+      `Zahlungslink für ${counted(orders, 'unbezahlten Auftrag', 'unbezahlte Aufträge')} senden?`,
+    answers: { yes: 'Links senden', no: 'Abbrechen' },
+    sent: (sent, all) => `Gesendete Links: ${count(sent)} von ${count(all)}.`,
+    stay: 'Lassen Sie diese Seite bis zum Ende geöffnet.',
+    failed: 'Diese Personen haben keinen Link erhalten',
+  },
+  alerts: {
+    kinds: {
+      disputed: {
+        what: amount => `Eine Kartenzahlung über ${amount} wurde angefochten.`,
+        next: 'Akzeptieren Sie die Anfechtung im Dashboard von Stripe oder reichen Sie dort Nachweise ein. Die Zahlung lässt sich hier nicht erstatten, und die Tickets bleiben gültig.',
+      },
+      refunded: {
+        what: amount => `${amount} wurden im Dashboard von Stripe erstattet.`,
+        next: 'Die Tickets gelten noch. Um sie zu entwerten, erstatten Sie sie im Auftrag auf die Karte. Dabei fließt kein weiteres Geld.',
+      },
+      'refund-failed': {
+        what: amount => `Eine Kartenerstattung über ${amount} ist fehlgeschlagen.`,
+        next: 'Die Erstattung ist wieder offen. Nehmen Sie Kontakt auf und zahlen Sie auf andere Weise aus.',
+      },
+      'no-order': {
+        what: amount => `Stripe hat ${amount} abgebucht, die in keinem Auftrag stehen.`,
+        next: 'Suchen Sie die Zahlung im Dashboard von Stripe und erstatten Sie sie dort, sofern dafür keine Tickets ausgegeben wurden.',
+      },
+      'not-received': {
+        what: amount => `Eine Kartenzahlung über ${amount} ist nie eingegangen.`,
+        next: 'Die Zahlung steht im Auftrag, aber Stripe hat sie abgebrochen. Nehmen Sie Kontakt auf und korrigieren Sie dann die Zahlung oder stornieren Sie die Tickets.',
+      },
+    },
+    view: 'Warnungen anzeigen',
+    more: alerts => `${counted(alerts, 'weitere Warnung', 'weitere Warnungen')} von Stripe`,
+    respondBy: when => `Antworten Sie bis ${when}.`,
+    scanned: tickets => `Am Einlass gescannte Tickets: ${count(tickets)}. Die Zeiten stehen im Auftrag.`,
+    notScanned: 'Keines der Tickets wurde am Einlass gescannt.',
+    payment: id => `Stripe-Zahlung ${id}`,
+    reason: code => `Grund: ${code}`,
+    openOrder: 'Auftrag öffnen',
+    dismiss: 'Warnung ausblenden',
+  },
+  troubles: {
+    noKey: {
+      what: 'Keine laufende Kasse hat den Stripe-Schlüssel.',
+      next: 'Starten Sie eine Kasse, die ihn hat, oder fügen Sie ihn unter Verwaltung → Stripe ein.',
+    },
+    delayed: 'Online-Zahlungen und Erstattungen verzögern sich.',
+    unfunded: refunds =>
+      `${counted(refunds, 'Erstattung wartet', 'Erstattungen warten')} bei Stripe auf Guthaben.`,
+    unfundedNext: 'Laden Sie Ihr Guthaben im Dashboard von Stripe auf. Stripe zahlt dann automatisch aus.',
   },
 }

@@ -1,3 +1,5 @@
+import { count, counted } from './format'
+
 export const stripeText = {
   title: 'Stripe',
   experimental: 'Experimental',
@@ -34,5 +36,76 @@ export const stripeText = {
     hint: 'The key stays on this till and is never shown again. Paste one at each till that uses Stripe.',
     save: 'Check and save key',
     saved: 'The key has all the permissions and has been saved.',
+  },
+  link: {
+    title: 'Payment link',
+    send: 'Email a payment link',
+    again: 'Email link again',
+    open: (amount: string, when: string) => `Payment link for ${amount} · sent ${when}`,
+    copy: 'Copy payment link',
+    copied: 'Link copied',
+    simulation: 'Simulation',
+    openPage: 'Open the payment page',
+    noServer: 'No mail server has been set up, so the email will wait in the outbox.',
+    paying: 'The customer is paying online.',
+    payingNext:
+      'The sale completes automatically once Stripe confirms the payment. Do not take another payment.',
+    settle:
+      'This online payment is normally resolved automatically. If it is stuck, a manager can look it up in Stripe’s dashboard and record the result here.',
+  },
+  manyLinks: {
+    title: 'Payment links',
+    linked: (linked: number, all: number) =>
+      `Unpaid orders that have a payment link: ${count(linked)} of ${count(all)}.`,
+    send: 'Email payment links',
+    question: (orders: number) =>
+      `Email a payment link for ${counted(orders, 'unpaid order', 'unpaid orders')}?`,
+    answers: { yes: 'Send links', no: 'Cancel' },
+    sent: (sent: number, all: number) => `Links sent: ${count(sent)} of ${count(all)}.`,
+    stay: 'Keep this page open until it has finished.',
+    failed: 'These customers did not get a link',
+  },
+  alerts: {
+    kinds: {
+      disputed: {
+        what: (amount: string) => `A card payment of ${amount} has been disputed.`,
+        next: 'Accept the dispute or submit evidence in Stripe’s dashboard. The payment cannot be refunded here, and the tickets remain valid.',
+      },
+      refunded: {
+        what: (amount: string) => `${amount} was refunded in Stripe’s dashboard.`,
+        next: 'The tickets are still valid. To cancel them, refund them to the card on the order, which sends no more money.',
+      },
+      'refund-failed': {
+        what: (amount: string) => `A card refund of ${amount} has failed.`,
+        next: 'The refund is due again. Contact the customer and pay it in another way.',
+      },
+      'no-order': {
+        what: (amount: string) => `Stripe took ${amount} that no order records.`,
+        next: 'Find the payment in Stripe’s dashboard, and refund it there unless the customer has received tickets for it.',
+      },
+      'not-received': {
+        what: (amount: string) => `A card payment of ${amount} was never received.`,
+        next: 'The order records the payment, but Stripe has cancelled it. Contact the customer, then correct the payment or cancel the tickets.',
+      },
+    },
+    view: 'View alerts',
+    more: (alerts: number) => `${counted(alerts, 'more alert', 'more alerts')} from Stripe`,
+    respondBy: (when: string) => `Respond by ${when}.`,
+    scanned: (tickets: number) => `Tickets scanned at the door: ${count(tickets)}. The order shows when.`,
+    notScanned: 'None of the tickets has been scanned at the door.',
+    payment: (id: string) => `Stripe payment ${id}`,
+    reason: (code: string) => `Reason: ${code}`,
+    openOrder: 'Open order',
+    dismiss: 'Dismiss alert',
+  },
+  troubles: {
+    noKey: {
+      what: 'No running till has the Stripe key.',
+      next: 'Start a till that has it, or paste the key under Manage → Stripe.',
+    },
+    delayed: 'Online payments and refunds are delayed.',
+    unfunded: (refunds: number) =>
+      `${counted(refunds, 'refund is', 'refunds are')} waiting for funds at Stripe.`,
+    unfundedNext: 'Add funds to your balance in Stripe’s dashboard. Stripe then pays automatically.',
   },
 }

@@ -5,8 +5,14 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { Dot } from '../../../ui/chip'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { outboxPath } from '../../../ui/paths'
-import { clusterText, mailText, maintenanceText, healthText as text } from '../../../ui/text/later'
+import { outboxPath, stripePath } from '../../../ui/paths'
+import {
+  clusterText,
+  mailText,
+  maintenanceText,
+  stripeText,
+  healthText as text,
+} from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { taskSentence } from '../maintenance/task-sentence'
 import type { ToDo } from './to-do'
@@ -47,6 +53,12 @@ function courseOf({ task }: ToDo, last: TaskState | undefined): string | undefin
   return last.phase === 'running' ? sentence : `${text.didNotHelp} ${sentence}`
 }
 
+/** The items whose details are outside the Cluster screen. */
+const elsewhere: Partial<Record<ToDo['is'], { href: string; children: string }>> = {
+  mail: { href: outboxPath, children: mailText.outbox.title },
+  stripe: { href: stripePath, children: stripeText.title },
+}
+
 interface HelpProps {
   item: ToDo
   isRunning: boolean
@@ -60,10 +72,6 @@ function Help({ item: { is, task, page }, isRunning, onTask }: HelpProps) {
         {task.task === 'start' ? text.startAgain(task.node) : maintenanceText.tasks[task.task].begin}
       </Button>
     )
-  if (!page && is !== 'mail') return null
-  return (
-    <Link href={page ? `/cluster/${page}` : outboxPath} className="text-accent text-label underline">
-      {page ? clusterText.pages[page] : mailText.outbox.title}
-    </Link>
-  )
+  const link = page ? { href: `/cluster/${page}`, children: clusterText.pages[page] } : elsewhere[is]
+  return link && <Link {...link} className="text-accent text-label underline" />
 }

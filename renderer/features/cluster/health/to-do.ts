@@ -7,6 +7,7 @@ import { quorumOf } from '#shared/cluster/quorum'
 import { isMakingRoom, littleLeft, spaceLeft } from '#shared/cluster/space-left'
 import { lacksThirdVoter, type Topology } from '#shared/computers/topology'
 import type { MailList } from '#shared/mail/contract'
+import type { PaymentsState } from '#shared/payments/contract'
 import {
   computersText,
   findingSentence,
@@ -18,6 +19,7 @@ import {
 } from '../../../ui/text/later'
 import { tillName } from '../../../ui/text/lost-sales'
 import { holdersOf } from '../../computers/holders'
+import { paymentTroubles } from '../../payments/troubles'
 import { canBeDone } from '../maintenance/tasks'
 import { oldBackupMs } from './answers'
 import { foundAt, remedies } from './findings'
@@ -40,6 +42,8 @@ export interface ToDo {
     | 'no-backup'
     | 'stick'
     | 'mail'
+    | 'stripe'
+    | 'stripe-funds'
     | 'date'
     | `clock of ${string}`
   says: string
@@ -71,10 +75,12 @@ export interface Circumstances {
   missing: MissingSales
   asksPaper?: boolean
   mailStop?: MailList['stop']
+  payments?: PaymentsState | undefined
 }
 
 /** The one list of findings behind the Health page and the top bar, most urgent first. Empty when all is well. */
-export function toDo({ health, status, topology, missing, asksPaper, mailStop }: Circumstances): ToDo[] {
+export function toDo(circumstances: Circumstances): ToDo[] {
+  const { health, status, topology, missing, asksPaper, mailStop, payments } = circumstances
   const { phase, nodes = [], clockDeviations = [], dateDoubt } = status ?? {}
   // Reclaiming space pauses each node in turn, and the page already shows its progress.
   const isInHand = isMakingRoom(health?.task)
@@ -101,7 +107,7 @@ export function toDo({ health, status, topology, missing, asksPaper, mailStop }:
       next: mailText.causes[mailStop.cause],
       isUrgent: false,
     })
-  return items
+  return [...items, ...paymentTroubles(payments).map(trouble => ({ ...trouble, isUrgent: false }))]
 }
 
 const inStatus = (nodes: TerminalStatus['nodes']): ToDo[] =>

@@ -2,6 +2,7 @@ import { useCluster } from '../../../stores/cluster'
 import { useComputers } from '../../../stores/computers'
 import { useDrawers } from '../../../stores/drawers'
 import { useMissing } from '../../../stores/missing'
+import { usePayments } from '../../../stores/payments'
 import { useTerminal } from '../../../stores/terminal'
 import { type ToDo, toDo } from './to-do'
 
@@ -14,4 +15,5 @@ export const useToDo = (): ToDo[] =>
     missing: useMissing(),
     asksPaper: useDrawers(venue => venue?.asksPaperOf !== undefined),
     mailStop: useCluster(state => state.mailStop),
+    payments: usePayments(useCluster(state => state.health !== undefined)),
   })

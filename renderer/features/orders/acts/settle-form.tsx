@@ -6,7 +6,7 @@ import { useUser } from '../../../stores/session'
 import { terminal } from '../../../transport'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
-import { ordersText } from '../../../ui/text/later'
+import { ordersText, stripeText } from '../../../ui/text/later'
 import { type ActFormProps, Choices, Form, Sum } from './form'
 import { runAndLeave } from './steps'
 
@@ -18,12 +18,15 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
   const { orderId, currency } = order
   const role = useUser()?.role
   const [outcome, setOutcome] = useState<PaymentOutcomeChoice>()
-  const [by, setBy] = useState<'device' | 'supervisor'>('device')
+  const card = openCard(order)
+  // No card terminal knows the outcome of an online payment, so only a manager can record it.
+  const isOnline = card?.stripe !== undefined
+  const isManager = mayCall('manager', role)
+  const [by, setBy] = useState<'device' | 'supervisor'>(isOnline ? 'supervisor' : 'device')
   const [reference, setReference] = useState('')
   const [reason, setReason] = useState('')
   // Unless the order is `paying`, the card payment bought nothing, so any charge must be refunded.
   const isAsked = order.status !== 'paying'
-  const card = openCard(order)
   const cashMinor = amountOf(
     order.payments.filter(payment => payment.method === 'cash' && payment.status === 'pending'),
   )
@@ -49,7 +52,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
     <Form
       title={ordersText.acts.settle}
       confirm={ordersText.confirm.settle}
-      disabled={!outcome || (by === 'supervisor' && reason.trim() === '')}
+      disabled={!outcome || (by === 'supervisor' && (!isManager || reason.trim() === ''))}
       busy={busy}
       onConfirm={confirm}
       onLeave={onLeave}
@@ -57,6 +60,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
       <Sum name={ordersText.methods.card}>
         <Money minor={card?.amountMinor ?? 0} currency={currency} />
       </Sum>
+      {isOnline && <p>{stripeText.link.settle}</p>}
       {cashMinor > 0 && <p>{ordersText.cashBeside(cashMinor, currency)}</p>}
       <Choices<PaymentOutcomeChoice>
         label={ordersText.outcome}
@@ -65,7 +69,7 @@ export function SettleForm({ view: { order }, busy, onLeave }: ActFormProps) {
         options={possible.map(value => ({ value, label: texts[value].name, hint: texts[value].hint }))}
         onValue={setOutcome}
       />
-      {mayCall('manager', role) && (
+      {isManager && !isOnline && (
         <Choices<'device' | 'supervisor'>
           label={ordersText.whoseWord}
           columns={1}

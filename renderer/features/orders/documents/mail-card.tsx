@@ -1,10 +1,6 @@
 import { Mail } from 'lucide-react'
-import { useRef, useState } from 'react'
-import { flushSync } from 'react-dom'
-import { newId } from '#shared/base/ids'
-import { mailAddress } from '#shared/base/mail-address'
+import { useRef } from 'react'
 import { readableAddress } from '#shared/base/readable-address'
-import { isRefusal } from '#shared/contract/refusals'
 import type { MailList } from '#shared/mail/contract'
 import { mailedPapers } from '#shared/mail/mail'
 import type { Order } from '#shared/orders/order'
@@ -13,13 +9,11 @@ import { terminal } from '../../../transport'
 import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
+import { AddressForm, useEmailing } from '../../../ui/emailing'
 import { FailureCallout } from '../../../ui/failure-callout'
-import { TextField } from '../../../ui/field'
 import { MailMessage } from '../../../ui/mail-message'
 import { keysWaitFor } from '../../../ui/next-screen'
-import { ordersText, mailText as text } from '../../../ui/text/later'
-import { useAction } from '../../../ui/use-action'
-import { useChecked } from '../../../ui/use-form'
+import { mailText as text } from '../../../ui/text/later'
 import { usePageKeys } from '../../../ui/use-page-keys'
 import { keysBesideActs } from '../rules/acts'
 
@@ -45,20 +39,11 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
   const { orderId } = order
   const { messages, hasServer } = mail
   const timeZone = useTimeZone()
-  const [isAsking, setAsking] = useState(false)
   const pressedAt = useRef(Number.NEGATIVE_INFINITY)
   const sendButton = useRef<HTMLButtonElement>(null)
-  const [operationId, setOperationId] = useState(newId)
-  const sending = useAction(async (address?: string) => {
-    try {
-      await terminal.mail.send({ operationId, orderId, address })
-      pressedAt.current = performance.now()
-      setOperationId(newId())
-      setAsking(false)
-    } catch (failure) {
-      if (!isRefusal(failure, 'NO_MAIL_ADDRESS')) throw failure
-      flushSync(() => setAsking(true))
-    }
+  const { isAsking, setAsking, ...sending } = useEmailing(async request => {
+    await terminal.mail.send({ ...request, orderId })
+    pressedAt.current = performance.now()
   })
   const canSend = mailedPapers(order).length > 0
   const send = () => {
@@ -89,6 +74,7 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
     <Card title={text.title} aside={buttons} className="shrink-0 [&>header:last-child]:border-b-0">
       {isAsking && (
         <AddressForm
+          className="p-4"
           before={readableAddress(messages[0]?.address) ?? ''}
           busy={sending.busy}
           onSend={address => keysWaitFor(sending.run(address))}
@@ -116,52 +102,5 @@ export function MailCard({ order, mail }: { order: Order; mail: MailList }) {
         <p className="px-4 pb-3 text-ink-soft">{text.noServer}</p>
       )}
     </Card>
-  )
-}
-
-function AddressForm(props: {
-  before: string
-  busy: boolean
-  onSend(address: string): void
-  onLeave(): void
-}) {
-  const { before, busy, onSend, onLeave } = props
-  const [typed, setTyped] = useState(before)
-  const { problems, submit } = useChecked(
-    () => (mailAddress.safeParse(typed).success ? {} : { address: text.wrongAddress }),
-    () => onSend(typed),
-  )
-  return (
-    <form
-      onSubmit={submit}
-      onKeyDown={event => {
-        if (event.key !== 'Escape') return
-        event.preventDefault()
-        onLeave()
-      }}
-      noValidate
-      autoComplete="off"
-      className="grid grid-cols-[minmax(0,1fr)_auto_auto] gap-1.5 p-4"
-    >
-      <TextField
-        autoFocus
-        onFocus={event => event.target.select()}
-        label={text.address}
-        labelShown={false}
-        placeholder={text.address}
-        name="address"
-        inputMode="email"
-        spellCheck={false}
-        value={typed}
-        onValue={setTyped}
-        error={problems.address}
-      />
-      <Button type="submit" kind="primary" keys={ordersText.keys.enter} busy={busy}>
-        {text.send}
-      </Button>
-      <Button keys={ordersText.keys.escape} onClick={onLeave}>
-        {text.cancel}
-      </Button>
-    </form>
   )
 }

@@ -22,6 +22,7 @@ import { useOpenedScans } from '../../../ui/scanner/opened'
 import { isCancelledByFile, refundedIn, StatusTag } from '../../../ui/status-tag'
 import { customersText, laterText, ordersText } from '../../../ui/text/later'
 import { useNow } from '../../../ui/use-now'
+import { OrderPayments } from '../../payments/order-payments'
 import { ActsPanel } from '../acts/acts-panel'
 import { DocumentsCard } from '../documents/documents-card'
 import { MailCallout, MailCard } from '../documents/mail-card'
@@ -100,6 +101,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         <OverCallout over={view.over} />
         <UsedCallout used={view.used} order={order} />
         <MailCallout mail={mail} />
+        {!isLocked && <OrderPayments order={order} />}
         {!isLocked &&
           ['sold', 'void'].includes(order.status) &&
           (view.buyer || nameOn(order) || order.isForCollection) && <Slot name="order" />}

@@ -21,6 +21,7 @@ import { count, format, formatMoney, named } from '../../../ui/text'
 import { exportText, seasonsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
 import { useRead } from '../../../ui/use-latest'
+import { ManyLinks } from '../../payments/many-links'
 import { BackLink } from '../../settings/parts/back-link'
 import { dateName, datesText } from '../words'
 import { useHasCancelled } from './has-cancelled'
@@ -66,6 +67,11 @@ export function PackagePage({
   })
   const hasCancelled = useHasCancelled()
   const subscribers = answer?.subscribers ?? []
+  const unpaid = new Map(
+    subscribers
+      .filter(({ state }) => state === 'waiting')
+      .map(({ orderId, name = text.noName }) => [orderId, { orderId, name }]),
+  )
   const seasons = [
     ...(answer ? [{ of: pack, figures: answer.figures }] : []),
     ...(before && answer?.before ? [{ of: before, figures: answer.before }] : []),
@@ -117,6 +123,7 @@ export function PackagePage({
           />
         </Card>
         {before && !pack.choose && <RenewalCard {...{ pack, before }} onRenewed={countAfterRenewal} />}
+        <ManyLinks unpaid={[...unpaid.values()]} />
         <Card
           title={text.title}
           className="shrink-0 overflow-hidden"

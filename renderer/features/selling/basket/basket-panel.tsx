@@ -81,6 +81,7 @@ const ApprovalForm = loadedBeside('ApprovalForm', () => import('./approval-form'
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))
+const LinkLine = loadedLater('LinkLine', () => import('../paper/link-line'), Nothing)
 const DrawerQuestion = loadedLater('DrawerQuestion', () => import('../drawer/drawer-question'), Nothing)
 
 /** The right side of the counter: the previous sale, the current basket and the payment controls. */
@@ -138,6 +139,9 @@ export function BasketPanel() {
       <PaperLine sale={undo || stopped || hasNext ? undefined : printed} isBrief={whole.itemCount > 0} />
       {mailed && mailed === printed?.orderId && !undo && !hasNext && (
         <MailLine key={mailed} orderId={mailed} />
+      )}
+      {(printed?.as === 'reserved' || printed?.as === 'invoice') && !undo && !hasNext && (
+        <LinkLine orderId={printed.orderId} />
       )}
       <OpenPayments />
       {bill.itemCount > 0 && <BasketHead bill={bill} basket={basket} />}

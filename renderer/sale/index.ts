@@ -75,7 +75,9 @@ export function createTill({ selling, baskets, orders, cardTerminal }: TerminalC
   const basketActs = createBasketActs(parts)
   const drivenDevice = createDrivenDevice(cardTerminal, untilNextTry)
   const cardDevice = createCardDevice(
-    () => useTerminal.getState().welcome?.cardDevice ?? 'manual',
+    () =>
+      (!drivenDevice.useRefused.getState().isByHand && useTerminal.getState().welcome?.cardDevice) ||
+      'manual',
     drivenDevice,
   )
   const devicePayments = createDevicePayments({ ...parts, device: () => cardDevice })

@@ -6,15 +6,21 @@ import { z } from 'zod'
  */
 export const answeredDeviceKind = z.enum(['manual', 'simulated'])
 
-/** A till's card device. `driven`: an integrated card terminal that the till controls. */
-export const cardDeviceKind = z.enum([...answeredDeviceKind.options, 'driven'])
+/** A till's card device. The till controls a `driven` (ZVT) card terminal and a Stripe `reader`. */
+export const cardDeviceKind = z.enum([...answeredDeviceKind.options, 'driven', 'reader'])
 export type CardDeviceKind = z.infer<typeof cardDeviceKind>
 
 /** A till's record stores an integrated card terminal alongside the kind `manual`, so releases up to 0.8.0 treat it as manual. */
 export function cardDeviceOf(till?: {
   cardDevice?: z.infer<typeof answeredDeviceKind> | undefined
   cardTerminal?: object | undefined
+  stripeReader?: object | undefined
 }): CardDeviceKind {
   if (till?.cardDevice === 'simulated') return 'simulated'
-  return till?.cardTerminal ? 'driven' : 'manual'
+  if (till?.cardTerminal) return 'driven'
+  return till?.stripeReader ? 'reader' : 'manual'
 }
+
+/** Whether the till sends payments to the device itself. */
+export const isIntegrated = (kind: CardDeviceKind | undefined): boolean =>
+  kind === 'driven' || kind === 'reader'

@@ -4,6 +4,8 @@ import { amountMinor, currency } from '../base/money'
 import { networkAddress } from '../base/network-address'
 import { businessDay } from '../drawers/shift-mark'
 import { instant } from '../events/event'
+import { stripeCharge } from '../orders/stripe-charge'
+import { stripeRefusals } from '../stripe/refusals'
 
 /** How a till connects to its integrated card terminal. */
 export const cardTerminalSettings = z.looseObject({
@@ -17,11 +19,23 @@ export const cardTerminalSettings = z.looseObject({
 })
 export type CardTerminalSettings = z.infer<typeof cardTerminalSettings>
 
+/** A reader that is registered to the venue's Stripe account. */
+export const stripeReader = z.looseObject({
+  readerId: z.string().max(80),
+  label: z.string(),
+  isSimulated: z.boolean(),
+})
+export type StripeReader = z.infer<typeof stripeReader>
+
+export const readerSettings = stripeReader.extend({ printsAtTill: z.boolean() })
+export type ReaderSettings = z.infer<typeof readerSettings>
+
 /** A card terminal's status. `finding-out`: its response was lost, and the till is querying the outcome. */
 export const cardStatus = z.enum([
   'connecting',
   'working',
   'present-card',
+  'key-card',
   'watch-pad',
   'wrong-pin',
   'asking-bank',
@@ -49,6 +63,10 @@ export const cardProblem = z.enum([
   'not-set-up',
   'lost',
   'needs-service',
+  'too-small',
+  'reader-offline',
+  'reader-unknown',
+  'stripe',
 ])
 export type CardProblem = z.infer<typeof cardProblem>
 
@@ -57,6 +75,8 @@ export const notDone = z.looseObject({
   is: z.literal('not-done'),
   why: cardProblem,
   code: z.string().optional(),
+  /** For `stripe`: why the call to Stripe failed. */
+  stripe: stripeRefusals.STRIPE_FAILED.data.optional(),
 })
 export type NotDone = z.infer<typeof notDone>
 
@@ -74,6 +94,7 @@ export const cardOutcome = z.discriminatedUnion('is', [
     /** The terminal's id and its receipt number. */
     reference: z.string().optional(),
     cardLastFour: z.string().optional(),
+    stripe: stripeCharge.optional(),
     /** For an end of day: the terminal's id, and its totals. */
     deviceId: z.string().optional(),
     totals: dayTotals.optional(),

@@ -3,7 +3,14 @@ import { id } from '../base/ids'
 import { amountMinor, currency } from '../base/money'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { cardOutcome, cardStatus, cardTerminalSettings, notDone } from './card-terminal'
+import {
+  cardOutcome,
+  cardStatus,
+  cardTerminalSettings,
+  notDone,
+  readerSettings,
+  stripeReader,
+} from './card-terminal'
 import { refundByHand } from './refund-by-hand'
 
 /** Money owed to a card but not yet paid to it: a recorded refund, or a charge that resulted in no sale. */
@@ -14,6 +21,8 @@ const owed = z.looseObject({
   currency,
   /** Identifies the card that paid, if the till knows it. */
   cardLastFour: z.string().optional(),
+  /** An Interac refund, which the order keeps due until the reader has made it. */
+  isInterac: z.boolean().optional(),
   /** The outcome of the last attempt. Absent before the first. */
   outcome: cardOutcome.optional(),
 })
@@ -21,6 +30,9 @@ export type OwedToCard = z.infer<typeof owed>
 
 const desk = z.looseObject({
   running: z.looseObject({ taskId: z.string(), status: cardStatus }).optional(),
+  /** The payment whose PaymentIntent has neither succeeded nor been cancelled, as far as the till knows. */
+  undecided: z.string().optional(),
+  isSimulated: z.boolean().optional(),
   owed: z.array(owed),
   /** The refund that the terminal paid in its last task. */
   given: owed.optional(),
@@ -57,7 +69,19 @@ export const cardTerminalContract = {
   outcome: reads('cashier').input(task).output(cardOutcome).errors(refusing('DISK_FAILED')),
   /** Asks the terminal to abort. The task's outcome shows whether that came too late. */
   abort: reads('cashier').input(task).output(z.looseObject({})),
+  /** Switches a Stripe reader that is waiting for a card to a form for the card's details. */
+  byPhone: reads('cashier').input(task).output(z.looseObject({})),
+  /** Presents a good or a declined card to a simulated Stripe reader. */
+  presentTestCard: reads('cashier')
+    .input(z.strictObject({ isGood: z.boolean() }))
+    .output(z.looseObject({}))
+    .errors(refusing('STRIPE_FAILED')),
 
+  /** Pays an order's Interac refunds that are due, at this till's Stripe reader. */
+  refundAtReader: writes('cashier')
+    .input(z.strictObject({ orderId: id }))
+    .output(z.looseObject({}))
+    .errors(refusing('NOT_FOUND', 'DISK_FAILED')),
   /** Uses the terminal to pay a refund that is owed to a card. */
   giveBack: reads('cashier').input(task).output(cardOutcome).errors(refusing('NOT_FOUND', 'DISK_FAILED')),
   /** Records that the refund was paid to the card manually, outside the till. */
@@ -83,7 +107,26 @@ export const cardTerminalContract = {
 
   settings: reads('manager')
     .input(nothing)
-    .output(z.looseObject({ terminal: cardTerminalSettings.optional() })),
+    .output(z.looseObject({ terminal: cardTerminalSettings.optional(), reader: readerSettings.optional() })),
+  /** The Stripe account's readers. For practice, `simulatedCode` registers a simulated one. */
+  readers: reads('manager')
+    .input(nothing)
+    .output(z.looseObject({ readers: z.array(stripeReader), simulatedCode: z.string().optional() }))
+    .errors(refusing('STRIPE_FAILED', 'HOUSE_NOT_RAISED')),
+  /** Puts a Stripe reader under this till's control. A new reader is registered with the code on its display. */
+  setReader: writes('manager')
+    .input(
+      z.strictObject({
+        operationId: id,
+        reader: z.union([
+          z.strictObject({ readerId: stripeReader.shape.readerId }),
+          z.strictObject({ code: z.string().trim().min(1).max(80) }),
+        ]),
+        printsAtTill: z.boolean(),
+      }),
+    )
+    .output(readerSettings)
+    .errors(refusing('STRIPE_FAILED', 'EDITED_MEANWHILE')),
   /** Tests the connection by signing on to a card terminal. Its settings need not be saved yet, and no money is moved. */
   test: reads('manager')
     .input(z.strictObject({ terminal }))

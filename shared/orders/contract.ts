@@ -12,7 +12,6 @@ import { findOrders, foundOrders, orderView, performance, whichOrder } from './f
 import { order, ownMethodId } from './order'
 import { seatOrder } from './seat-order'
 import type { StepName } from './steps'
-import { stripeCharge } from './stripe-charge'
 
 const place = z.strictObject({ eventId: id, areaId: id, slot: z.number().int().min(0).max(999_999) })
 const places = z.array(place).min(1).max(2_000)
@@ -40,6 +39,7 @@ const changes = (name: StepName) =>
         'NO_SHIFT',
         'METHOD_REFUSED',
         'CANNOT_REFUND_CARD',
+        'CARD_UNDECIDED',
       ),
     )
 
@@ -52,7 +52,6 @@ const lastWord = step.extend({
     .string()
     .regex(/^\d{4}$/)
     .optional(),
-  stripe: stripeCharge.optional(),
 })
 
 /** Completed sales, and everything that can happen to them afterwards. */

@@ -58,3 +58,7 @@ export function obstacleTo({ payments }: OrderMoney, { intentId, isInterac }: St
 /** Whether this refund due can be sent through Stripe as it is. */
 export const isReadyForStripe = (order: OrderMoney, { stripe }: Pick<Refund, 'stripe'>): boolean =>
   stripe !== undefined && !obstacleTo(order, stripe)
+
+/** The refunds due that need the card at a reader. */
+export const dueAtReader = (order: OrderMoney): StripeRefund[] =>
+  stripeRefundsOf(order).filter(refund => refund.isDue && obstacleTo(order, refund) === 'needs-card')

@@ -21,6 +21,8 @@ export const stripeRefusals = {
     status: 409,
     data: z.looseObject({ minimumMinor: z.number(), currency: z.string() }),
   },
+  /** Only the PaymentIntent can say whether a reader took the money. */
+  CARD_UNDECIDED: { status: 409, data: z.looseObject({}) },
   /** A payment link cannot be sent for a reservation that has expired. */
   RESERVATION_OVERDUE: { status: 409, data: z.looseObject({ number: z.string() }) },
   /** See `obstacleTo`. `leftMinor` is the amount that Stripe has returned but the order does not record yet. */

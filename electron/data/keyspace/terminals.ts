@@ -4,7 +4,7 @@ import { backupFolder } from '#shared/backups/backups'
 import { lostSale } from '#shared/backups/lost-sale'
 import { id, nameId } from '#shared/base/ids'
 import { answeredDeviceKind } from '#shared/cards/card-device'
-import { cardTerminalSettings } from '#shared/cards/card-terminal'
+import { cardTerminalSettings, readerSettings } from '#shared/cards/card-terminal'
 import { doubtedDays, skippedPapers } from '#shared/drawers/last-numbers'
 import { posting } from '#shared/drawers/posting'
 import { instant } from '#shared/events/event'
@@ -58,6 +58,8 @@ export const terminal = aggregate(
     cardDevice: answeredDeviceKind.optional(),
     /** The card terminal that the till controls. Use `cardDeviceOf` to read this field and `cardDevice`. */
     cardTerminal: cardTerminalSettings.optional(),
+    /** Takes the place of `cardTerminal`. Stored from format version 6. */
+    stripeReader: readerSettings.optional(),
     /** The roll printer that the till controls directly. */
     printer: storedPrinter.optional(),
     /** Prints the tickets, and optionally the receipts, instead of `printer`. Releases before 0.11.0 ignore it. */

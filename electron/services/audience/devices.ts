@@ -14,7 +14,9 @@ import type { Origin, Visit } from './visit'
 export function devicesAt({ replica, terminalId }: Uses<'replica' | 'terminalId'>, { at }: Origin) {
   const till = at === 'foyer' ? replica.state.terminals.get(terminalId) : undefined
   const prints = hasTicketPrinter(till)
-  const device = cardDeviceOf(till)
+  const kind = cardDeviceOf(till)
+  // Nobody at a kiosk could present a card to a simulated reader.
+  const device = kind !== 'reader' ? kind : till?.stripeReader?.isSimulated ? 'simulated' : 'driven'
   return { prints, pays: device === 'simulated' || (device === 'driven' && prints) ? device : undefined }
 }
 

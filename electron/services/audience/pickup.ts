@@ -49,7 +49,13 @@ export async function settle(
   return terminal.selling.settlePayment(
     sellerOf(terminal),
     outcome.is === 'done'
-      ? { ...step, outcome: 'charged', reference: outcome.reference, cardLastFour: outcome.cardLastFour }
+      ? {
+          ...step,
+          outcome: 'charged',
+          reference: outcome.reference,
+          cardLastFour: outcome.cardLastFour,
+          ...(outcome.stripe && { stripe: outcome.stripe }),
+        }
       : { ...step, outcome: 'not-charged' },
   )
 }

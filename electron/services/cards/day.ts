@@ -1,9 +1,9 @@
 import type { CardOutcome } from '#shared/cards/card-terminal'
 import { type CardJournalEntry, isDone } from './journal'
 
-/** The tasks that the terminal has completed since its last end-of-day run. */
+/** The tasks that the terminal has completed since its last end-of-day run. A Stripe reader has no such run. */
 function openDay(entries: readonly CardJournalEntry[]): CardJournalEntry[] {
-  const done = entries.filter(isDone)
+  const done = entries.filter(entry => isDone(entry) && !entry.task.metadata)
   return done.slice(done.findLastIndex(({ task }) => task.does === 'close-day') + 1)
 }
 

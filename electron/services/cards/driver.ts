@@ -8,6 +8,10 @@ export interface Task {
   currency: string
   /** The reference of a charge that the terminal can reverse instead of making a refund. */
   reverses?: string | undefined
+  /** For a Stripe reader: the metadata of the PaymentIntent or refund. */
+  metadata?: Record<string, string>
+  /** For a refund at a Stripe reader: the payment to refund. */
+  intentId?: string
 }
 
 /** A terminal's state just before a task. The driver can use it later to determine whether the task was carried out. */
@@ -15,6 +19,8 @@ export interface CardTraceMark {
   deviceId: string
   /** The number of the terminal's last transaction, if it reports one. */
   trace?: number | undefined
+  /** For a Stripe reader: the PaymentIntent that decides the outcome. */
+  intentId?: string
 }
 
 export interface CardListener {
@@ -26,6 +32,8 @@ export interface CardListener {
 export interface TaskListener extends CardListener {
   /** Asks the terminal to stop. */
   abort: AbortSignal
+  /** Asks a Stripe reader to let the cashier key in the card's details instead. */
+  byPhone?: AbortSignal
   /** The task is sent only after this has resolved. */
   beginning(mark: CardTraceMark): Promise<void>
 }

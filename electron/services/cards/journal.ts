@@ -19,6 +19,8 @@ export interface CardJournalEntry {
   outcome?: CardOutcome | undefined
   /** For a refund: the cashier confirmed that the card was refunded manually. */
   isByHand?: boolean
+  /** For an Interac refund: the user who asked for it. */
+  by?: string
   /** For an end-of-day task: the till's own total, the business day of its last payment, and the user who closes the day. */
   closes?: { tillMinor: number; day: string; by: string }
 }

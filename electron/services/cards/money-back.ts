@@ -67,6 +67,7 @@ function owedOf({ taskId, task, order, outcome, sentAfter }: CardJournalEntry): 
     amountMinor,
     currency,
     number: order?.number ?? '',
+    ...(task.intentId && { isInterac: true }),
     outcome: sentAfter ? { is: 'unknown' } : outcome,
   }
 }

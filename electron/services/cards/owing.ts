@@ -32,6 +32,8 @@ export function createOwing(options: OwingOptions) {
       order,
       order.payments
         .filter(({ paymentId, status }) => status === 'declined' && isDone(journal.get(paymentId)))
+        // A manager is alerted to a Stripe payment that no order records.
+        .filter(({ paymentId }) => !journal.get(paymentId)?.task.metadata)
         .map(backOfPayment),
     )
 

@@ -16,22 +16,30 @@ import { trustedNowMs } from '../../terminal/trusted-date'
 import type { TerminalParts } from '../../terminal/uses'
 import { dayAt, venueToday } from '../../terminal/venue-day'
 import { readOrder } from '../orders'
-import type { DoneStep } from '../selling'
+import type { DoneStep, SellingService } from '../selling'
+import { type StripeAccount, venueMarkOf } from '../stripe'
 import { recordDays } from './closed-days'
 import { lastMovedAt, openDayMinor, reversible, withSignOf } from './day'
+import { createInteracRefunds } from './interac'
 import { type CardJournalEntry, isOwed, openCardJournal } from './journal'
 import { recordsWithThisDevice, unconfirmedIn } from './last-steps'
 import { moneyBackIn, paysBack } from './money-back'
 import { createOwing } from './owing'
+import { stripeReaderDriver } from './stripe-reader'
 import { createTasks } from './tasks'
 import { zvtDriver } from './zvt'
 
-/** The card terminal that this till controls. It charges and refunds the amounts in orders, but never changes an order. */
+/** The card terminal that this till controls. It charges and refunds the amounts in orders. */
 export interface CardTerminal
-  extends Service<'cardTerminal', Exclude<ProcedureName<'cardTerminal'>, 'desk'>> {
+  extends Service<
+    'cardTerminal',
+    Exclude<ProcedureName<'cardTerminal'>, 'desk' | 'readers' | 'setReader' | 'presentTestCard'>
+  > {
   readonly desk: Feed<CardDesk, CardDesk>
   /** The outcome of a charge. A task is written to disk before it is sent, so if there is no record, nothing was charged. */
   lastWord(paymentId: string): Promise<CardOutcome>
+  /** What the journal knows about a payment that was sent to a Stripe reader. */
+  atReader(paymentId: string): CardOutcome | undefined
   /** Sends a step's card refunds to the terminal in the background. */
   after(done: DoneStep): void
   /**
@@ -44,12 +52,16 @@ export interface CardTerminal
 
 export interface CardTerminalOptions extends TerminalParts {
   dataDir: string
+  stripe: StripeAccount
+  selling: Pick<SellingService, 'refundedByStripe'>
   /** Prints a receipt on the till's printer. @returns whether the receipt was printed */
   print(lines: readonly string[]): Promise<boolean>
 }
 
 /** After a lost response, the till queries the terminal four more times before asking the cashier. */
 const pausesMs = [250, 1_000, 2_000, 4_000]
+/** How often the till asks Stripe about an undecided task by itself. */
+const askAgainMs = 20_000
 
 /** Opens the journal of the card terminal's tasks. The terminal itself is not contacted until the first task. */
 export async function createCardTerminal(options: CardTerminalOptions): Promise<CardTerminal> {
@@ -69,6 +81,10 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
 
   const till = () => replica.state.terminals.get(terminalId)
   const settings = () => (cardDeviceOf(till()) === 'driven' ? till()?.cardTerminal : undefined)
+  const reader = () => (cardDeviceOf(till()) === 'reader' ? till()?.stripeReader : undefined)
+  const readerDriver = (readerId: string) =>
+    stripeReaderDriver({ call: options.stripe.call, readerId, closing: closing.signal })
+  const undecided = () => journal.all().find(({ sentAfter }) => sentAfter?.intentId)?.taskId
   const driverOf = (terminal: CardTerminalSettings) =>
     zvtDriver(
       { ...terminal, printsAtTill: terminal.printsAtTill && hasReceiptPrinter(till()) },
@@ -83,30 +99,44 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     void recordDays(options, entries, closing.signal).catch(error => closing.signal.aborted || failed(error))
 
   const owing = createOwing({ ...options, journal, onChange })
+  const interac = createInteracRefunds({ ...options, journal, onChange })
   const receipts = createReceipts(options.print, onChange)
   const tasks = createTasks({
     journal,
     pausesMs,
     onChange,
     closing: closing.signal,
-    driver() {
-      const terminal = settings()
+    driver(mark) {
+      const [terminal, readerId] = [settings(), mark?.intentId ? mark.deviceId : reader()?.readerId]
+      // A reader cannot report on a task of the ZVT terminal that it has replaced.
+      if (readerId && mark && !mark.intentId)
+        return { ...readerDriver(readerId), findOut: async () => ({ is: 'unknown' }) }
+      if (readerId) return readerDriver(readerId)
       return terminal?.protocol === 'zvt' ? driverOf(terminal) : undefined
     },
-    onReceipt: receipts.add,
+    onReceipt(lines) {
+      if (!reader() || (reader()?.printsAtTill && hasReceiptPrinter(till()))) receipts.add(lines)
+    },
     onDone(entry) {
       const { task, order } = entry
       if (task.does === 'charge' && order)
         readOrder(connection, order.orderId).then(owing.disowned).catch(failed)
+      if (task.intentId) interac.record(entry).catch(failed)
       if (task.does === 'close-day') record([entry])
     },
   })
   const now = (): CardDesk => ({
     running: tasks.running(),
+    undecided: undecided(),
+    isSimulated: reader()?.isSimulated,
     unprinted: receipts.unprinted(),
     ...moneyBackIn(journal.all(), clock.now()),
   })
   const desk = new Feed<CardDesk, CardDesk>(() => ({ epoch, revision: changes, value: now() }))
+  const asking = setInterval(() => {
+    const taskId = undecided()
+    if (taskId) tasks.outcome(taskId).catch(failed)
+  }, askAgainMs).unref()
 
   async function chargeOf(orderId: string, paymentId: string) {
     const order = await readOrder(connection, orderId)
@@ -115,21 +145,34 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     // Only the till that requested the card payment can know whether the card was charged.
     if (card?.paymentId !== paymentId || hostOf(replica.state, card.askedAt ?? '') !== terminalId)
       throw new Refusal('ORDER_IS', { number, status })
-    const task = { does: 'charge' as const, amountMinor: card.amountMinor, currency }
+    const metadata = reader() && { venue: venueMarkOf(replica.state), order: orderId, payment: paymentId }
+    const task = {
+      does: 'charge' as const,
+      amountMinor: card.amountMinor,
+      currency,
+      ...(metadata && { metadata }),
+    }
     return { taskId: paymentId, order: { orderId, number }, task }
   }
 
   const giveBack = (taskId: string): Promise<CardOutcome> =>
     tasks.run(taskId, async () => {
       const entry = journal.get(taskId)
-      if (!entry || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'payment', id: taskId })
+      // Each kind of device can refund only its own payments.
+      const isPossible =
+        entry && Boolean(entry.task.intentId) === Boolean(reader()) && (await interac.isStillDue(entry))
+      if (!isPossible || !isOwed(entry)) throw new Refusal('NOT_FOUND', { what: 'payment', id: taskId })
+      if (entry.task.intentId) return entry
       return { ...entry, task: { ...entry.task, reverses: reversible(journal.all(), entry) } }
     })
 
   async function follow({ order, operationId, isUnattended }: DoneStep) {
     for (const { paymentId, status } of order.payments) if (status === 'declined') tasks.abort(paymentId)
     await owing.disowned(order)
-    if (!operationId || isUnattended || !settings()) return
+    for (const taskId of await interac.dropSettled(order)) tasks.abort(taskId)
+    if (!operationId || isUnattended) return
+    if (reader()) for (const taskId of await interac.afterStep(order, operationId)) await giveBack(taskId)
+    if (!settings()) return
     const taskIds = await owing.booked(order, operationId)
     // A cashier who records a refund as paid might already have refunded the card manually, so let the cashier decide.
     if (!paysBack(order, operationId)) for (const taskId of taskIds) await giveBack(taskId)
@@ -158,7 +201,21 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
     outcome: ({ taskId }) => tasks.outcome(taskId),
     lastWord: async paymentId =>
       journal.get(paymentId) ? tasks.outcome(paymentId) : { is: 'not-done', why: 'lost' },
+    atReader(paymentId) {
+      const entry = journal.get(paymentId)
+      if (!entry?.task.metadata) return undefined
+      return entry.sentAfter || tasks.running()?.taskId === paymentId
+        ? { is: 'unknown' }
+        : entry.outcome?.is === 'done'
+          ? entry.outcome
+          : undefined
+    },
     abort: async ({ taskId }) => tasks.abort(taskId),
+    byPhone: async ({ taskId }) => tasks.byPhone(taskId),
+    async refundAtReader({ username }, { orderId }) {
+      const order = await readOrder(connection, orderId)
+      for (const taskId of await interac.owe(order, username)) await giveBack(taskId)
+    },
     giveBack: ({ taskId }) => giveBack(taskId),
     async givenByHand({ taskId }) {
       const entry = journal.get(taskId)
@@ -179,19 +236,20 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       const { tillMinor } = journal.get(taskId)?.closes ?? closedBy(by)
       return { outcome: withSignOf(tillMinor, outcome), currency, tillMinor }
     },
-    settings: async () => ({ terminal: settings() }),
+    settings: async () => ({ terminal: settings(), reader: reader() }),
     test: async ({ terminal }) =>
       tasks.running()
         ? { is: 'not-done', why: 'busy' }
         : driverOf(terminal).signOn(venueCurrency(replica.state)),
     async set(by, { operationId, terminal }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
-        value: { ...till, cardDevice: 'manual', cardTerminal: terminal },
+        value: { ...till, cardDevice: 'manual', cardTerminal: terminal, stripeReader: undefined },
         action: 'card-device-set',
         detail: { kind: terminal.protocol },
       }))
     },
     async close() {
+      clearInterval(asking)
       closing.abort()
       await tasks.idle()
       await journal.close()

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { CardOutcome, CardStatus } from '#shared/cards/card-terminal'
 import type { CardDesk } from '#shared/cards/contract'
-import type { CardListener, Driver } from './driver'
+import type { CardListener, CardTraceMark, Driver } from './driver'
 import type { CardJournal, CardJournalEntry } from './journal'
 
 export interface TasksOptions {
   journal: CardJournal
-  /** The card terminal configured for this till, if any. */
-  driver(): Driver | undefined
+  /** The card terminal configured for this till, if any, or the one that can report on the task sent after `mark`. */
+  driver(mark?: CardTraceMark): Driver | undefined
   /** The delays between queries to a terminal whose response was lost. */
   pausesMs: readonly number[]
   closing: AbortSignal
@@ -18,11 +18,13 @@ export interface TasksOptions {
 }
 
 type CardTaskRequest = Omit<CardJournalEntry, 'at'>
+type Signals = Record<'abort' | 'byPhone', AbortSignal>
 
 interface RunningCardTask {
   taskId: string
   status: CardStatus
   abort: AbortController
+  byPhone: AbortController
   outcome: Promise<CardOutcome>
 }
 
@@ -42,13 +44,13 @@ export function createTasks(options: TasksOptions) {
   }
   const listener: CardListener = { status: show, receipt: onReceipt }
 
-  function alone(taskId: string, work: (abort: AbortSignal) => Promise<CardOutcome>): Promise<CardOutcome> {
-    const abort = new AbortController()
-    const outcome = work(abort.signal).finally(() => {
+  function alone(taskId: string, work: (signals: Signals) => Promise<CardOutcome>): Promise<CardOutcome> {
+    const [abort, byPhone] = [new AbortController(), new AbortController()]
+    const outcome = work({ abort: abort.signal, byPhone: byPhone.signal }).finally(() => {
       running = undefined
       onChange()
     })
-    running = { taskId, status: 'connecting', abort, outcome }
+    running = { taskId, status: 'connecting', abort, byPhone, outcome }
     onChange()
     return outcome
   }
@@ -71,7 +73,7 @@ export function createTasks(options: TasksOptions) {
     for (const pauseMs of [0, ...pauses]) {
       await sleep(pauseMs, undefined, { signal: closing }).catch(() => {})
       show('finding-out')
-      const answer = await driver()?.findOut(open.task, open.sentAfter, listener)
+      const answer = await driver(open.sentAfter)?.findOut(open.task, open.sentAfter, listener)
       if (!answer) return false
       if (answer.is === 'no-answer') continue
       await ended(open, answer)
@@ -81,8 +83,10 @@ export function createTasks(options: TasksOptions) {
   }
 
   const known = (taskId: string): CardOutcome => journal.get(taskId)?.outcome ?? unknown
+  /** A Stripe reader's driver repeats its own queries. */
+  const pausesFor = (taskId: string) => (journal.get(taskId)?.sentAfter?.intentId ? [] : pausesMs)
 
-  async function carryOut(taskId: string, wanted: () => Promise<CardTaskRequest>, abort: AbortSignal) {
+  async function carryOut(taskId: string, wanted: () => Promise<CardTaskRequest>, signals: Signals) {
     const wasOpen = journal.get(taskId)?.sentAfter !== undefined
     const isFree = await findOut([])
     const before = known(taskId)
@@ -94,9 +98,9 @@ export function createTasks(options: TasksOptions) {
     const beginning = (sentAfter: CardJournalEntry['sentAfter']) =>
       journal.put({ ...entry, sentAfter, outcome: undefined })
     show('connecting')
-    const answer = await terminal.carryOut(entry.task, { ...listener, abort, beginning })
+    const answer = await terminal.carryOut(entry.task, { ...listener, ...signals, beginning })
     if (answer.is !== 'no-answer') return ended(entry, answer)
-    await findOut(pausesMs)
+    await findOut(pausesFor(taskId))
     return known(taskId)
   }
 
@@ -107,19 +111,22 @@ export function createTasks(options: TasksOptions) {
       if (running?.taskId === taskId) return running.outcome
       const entry = journal.get(taskId)
       if (entry?.outcome?.is === 'done') return entry.outcome
-      if (!running) return alone(taskId, abort => carryOut(taskId, wanted, abort))
+      if (!running) return alone(taskId, signals => carryOut(taskId, wanted, signals))
       return entry?.sentAfter ? unknown : { is: 'not-done', why: 'busy' }
     },
     /** The outcome of a task. Queries the terminal if the task is unanswered. */
     async outcome(taskId: string): Promise<CardOutcome> {
       if (running?.taskId === taskId) return running.outcome
       if (running || !journal.get(taskId)?.sentAfter) return known(taskId)
-      return alone(taskId, () => findOut(pausesMs).then(() => known(taskId)))
+      return alone(taskId, () => findOut(pausesFor(taskId)).then(() => known(taskId)))
     },
     abort(taskId: string) {
       if (running?.taskId !== taskId) return
       running.abort.abort()
       if (running.status !== 'finding-out') show('aborting')
+    },
+    byPhone(taskId: string) {
+      if (running?.taskId === taskId && running.status !== 'finding-out') running.byPhone.abort()
     },
     /** Resolves when the running task has ended. */
     idle: async () => void (await running?.outcome.catch(() => {})),

@@ -9,6 +9,7 @@ import type { Uses } from '../../terminal/uses'
 import { buyerNamed } from '../customers'
 import { asFirstPaid, type Orders, readOrder } from '../orders'
 import { onceSwitchedOn, type SettingsService } from '../settings'
+import { withReaderResults } from './reader-results'
 import type { SellingService } from './service'
 
 type SellingRouteDependencies = Uses<'connection' | 'replica' | 'terminalId'> & {
@@ -22,7 +23,7 @@ export function sellingRoutes(
   parts: SellingRouteDependencies,
 ): Routes<'selling' | 'baskets' | 'blocks' | 'orders'> {
   const { orders, settings, connection } = parts
-  const selling = withOwnMethods(settings, parts.selling)
+  const selling = withOwnMethods(settings, withReaderResults(connection, parts.selling))
   const { baskets, blocks, view } = selling
   return {
     selling: {
@@ -110,7 +111,7 @@ export function sellingRoutes(
 
 type HasMethod = { method: string }
 
-/** An older till would refund a payment by one of the venue's own methods in cash. */
+/** Checks a page's tenders. An older till would refund a payment by one of the venue's own methods in cash. */
 function withOwnMethods(settings: SettingsService, selling: SellingService): SellingService {
   const guarded =
     <By extends Actor, Step extends object, Done>(act: (by: By, step: Step) => Promise<Done>) =>
@@ -118,6 +119,10 @@ function withOwnMethods(settings: SettingsService, selling: SellingService): Sel
       by: By,
       step: Step & { payments?: readonly HasMethod[]; to?: HasMethod | undefined; method?: string },
     ) => {
+      if (step.payments?.some(payment => 'stripe' in payment))
+        throw new Refusal('BAD_REQUEST', {
+          issues: [{ path: 'payments', message: 'only a reader can name a Stripe payment' }],
+        })
       const used = [...(step.payments ?? []), step.to ?? { method: step.method ?? '' }]
       return (used.some(hasOwnMethod) ? onceSwitchedOn(settings, act, 'entries') : act)(by, step)
     }
@@ -167,7 +172,7 @@ const withCollector =
   (by: By, sale: Sale) =>
     (sale.collector || sale.isForCollection ? onceSwitchedOn(settings, sell) : sell)(by, sale)
 
-/** If the card terminal is not integrated with the till, a card refund stays due until the cashier has entered it by hand. */
+/** Without a ZVT terminal, a card refund that bypasses Stripe stays due until the cashier has entered it by hand. */
 const givingBack =
   <By extends Actor, Step extends { orderId: string; to?: { method: string } | undefined }, Done>(
     { settings, connection, replica, terminalId }: SellingRouteDependencies,
@@ -178,8 +183,9 @@ const givingBack =
       step.to
         ? [step.to]
         : (await asFirstPaid(connection, await readOrder(connection, step.orderId))).payments
+    const device = cardDeviceOf(replica.state.terminals.get(terminalId))
     const refundsByHand =
-      cardDeviceOf(replica.state.terminals.get(terminalId)) === 'manual' &&
+      (device === 'manual' || device === 'reader') &&
       (await ways()).some(({ method }) => method === 'card') &&
       (await settings.raiseFor(by, 'changes'))
     return act({ ...by, refundsByHand }, step)

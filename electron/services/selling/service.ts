@@ -1,5 +1,6 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { join } from 'node:path'
+import type { CardOutcome } from '#shared/cards/card-terminal'
 import type { Service } from '#shared/contract/service'
 import type { Order } from '#shared/orders/order'
 import type { Released, SaleReceipt, Till } from '#shared/selling/contract'
@@ -40,6 +41,9 @@ export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesS
   ): ReturnType<Holding['hold']>
   /** Calls `listener` after every sale and step, before the page gets its answer. The listener must not throw. */
   onDone(listener: (done: DoneStep) => void): void
+  /** A payment's outcome at this till's Stripe reader. Undefined if the reader certainly took nothing. */
+  atReader(paymentId: string): CardOutcome | undefined
+  consultReader(source: SellingService['atReader']): void
   prepare(input: { orderId: string }): void
   overduePlaces: Service<'selling'>['overdue']
   /** Reserves available places for a customer on a waiting list. `onDone` listeners are not notified. */
@@ -108,6 +112,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
   const onDone = (done: DoneStep) => {
     for (const listener of listeners) listener(done)
   }
+  let atReader: SellingService['atReader'] | undefined
   const onMade = (order: Order) => {
     // Once the next customer is served, the notices from before the restart are no longer needed.
     const isUnattended = order.guestOf !== undefined || order.lines.some(line => line.season?.isRenewal)
@@ -166,6 +171,10 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
     ...steps,
     ...sales,
     onDone: listener => void listeners.push(listener),
+    atReader: paymentId => atReader?.(paymentId),
+    consultReader(source) {
+      atReader = source
+    },
     async settle(orderId) {
       const receipt = await sales.settle(orderId)
       if (receipt) onDone({ order: receipt.order })

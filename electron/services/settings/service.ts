@@ -68,7 +68,7 @@ export function createSettings(options: SettingsOptions): SettingsService {
     setPaymentMethod: (by, step) => setPaymentMethod(options, by, step),
     async setCardDevice(by, { operationId, kind }) {
       await editTill(options, by, { operationId, terminalId }, till => ({
-        value: { ...till, cardDevice: kind, cardTerminal: undefined },
+        value: { ...till, cardDevice: kind, cardTerminal: undefined, stripeReader: undefined },
         action: 'card-device-set',
         detail: { kind },
       }))

@@ -6,7 +6,7 @@ import { type KeyOptions, keepKey } from './key'
 import { createSetup } from './setup'
 
 export type { StripeAccount } from './account'
-export { isRejected, listAll, unlessRejected } from './client'
+export { isRejected, listAll, type StripeCall, unlessRejected } from './client'
 export { changeStatus, keyHolders, stripeModeOf, venueMarkOf } from './status'
 
 type Needs = { settings: SettingsService } & Pick<KeyOptions, 'secrets'> & Pick<AccountOptions, 'stripeAt'>

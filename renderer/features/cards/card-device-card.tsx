@@ -1,7 +1,11 @@
 import { useEffect, useState } from 'react'
 import { newId } from '#shared/base/ids'
-import type { CardDeviceKind } from '#shared/cards/card-device'
-import { type CardTerminalSettings, cardTerminalSettings } from '#shared/cards/card-terminal'
+import { type CardDeviceKind, isIntegrated } from '#shared/cards/card-device'
+import {
+  type CardTerminalSettings,
+  cardTerminalSettings,
+  type ReaderSettings,
+} from '#shared/cards/card-terminal'
 import { useTerminal } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { CardTerminalDay } from '../../ui/card-terminal-day'
@@ -16,14 +20,32 @@ import { SettingsCard } from '../settings/parts/settings-card'
 import { offersTestDevices } from '../settings/parts/test-devices'
 import { useDraft } from '../settings/parts/use-draft'
 import { CardTerminalTrial } from './card-terminal-trial'
+import { ReaderFields } from './reader-fields'
 
 const text = { ...settingsText.cardDevice, ...cardTerminalText.settings }
-const kinds = (['manual', 'driven', 'simulated'] as const).map(value => ({ value, label: text.kinds[value] }))
+const kinds = (['manual', 'reader', 'driven', 'simulated'] as const).map(value => ({
+  value,
+  label: text.kinds[value],
+}))
 const usual = { host: '', port: 20_007, password: '000000', printsAtTill: true }
 
-function draftOf(kind: CardDeviceKind, saved: CardTerminalSettings | undefined) {
-  const { host, port, password, printsAtTill } = saved ?? usual
-  return { kind, host, port: String(port), password, printsAtTill }
+interface SavedDevice {
+  terminal?: CardTerminalSettings | undefined
+  reader?: ReaderSettings | undefined
+}
+
+function draftOf(kind: CardDeviceKind, { terminal, reader }: SavedDevice) {
+  const { host, port, password } = terminal ?? usual
+  const { printsAtTill } = terminal ?? reader ?? usual
+  return {
+    kind,
+    host,
+    port: String(port),
+    password,
+    printsAtTill,
+    readerId: reader?.readerId ?? '',
+    code: '',
+  }
 }
 type CardDeviceDraft = ReturnType<typeof draftOf>
 
@@ -35,6 +57,8 @@ const terminalFrom = ({ password, printsAtTill, ...address }: CardDeviceDraft) =
 })
 
 function problemsOf(draft: CardDeviceDraft): FormProblems {
+  if (draft.kind === 'reader' && !draft.readerId && !draft.code.trim())
+    return { code: cardTerminalText.reader.noCode }
   if (draft.kind !== 'driven') return {}
   const { success } = cardTerminalSettings.shape.password.safeParse(terminalFrom(draft).password)
   return { ...addressProblems(draft), ...(!success && { password: text.badPassword }) }
@@ -43,17 +67,21 @@ function problemsOf(draft: CardDeviceDraft): FormProblems {
 /** Selects this till's card device, and configures an integrated card terminal. */
 export function CardDeviceCard() {
   const now = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
-  const [saved, setSaved] = useState<CardTerminalSettings>()
+  const [saved, setSaved] = useState<SavedDevice>({})
   const { draft, isDirty, set, forget } = useDraft('card-device', draftOf(now, saved))
-  const load = useAction(async () => setSaved((await terminal.cardTerminal.settings({})).terminal))
+  const load = useAction(async () => setSaved(await terminal.cardTerminal.settings({})))
   useEffect(() => {
-    if (now === 'driven') void load.run()
+    if (isIntegrated(now)) void load.run()
   }, [now, load.run])
   const save = useAction(async () => {
     const operationId = newId()
     if (draft.kind === 'driven') {
       await terminal.cardTerminal.set({ operationId, terminal: terminalFrom(draft) })
-      setSaved(terminalFrom(draft))
+      setSaved({ terminal: terminalFrom(draft) })
+    } else if (draft.kind === 'reader') {
+      const { readerId, code, printsAtTill } = draft
+      const reader = readerId ? { readerId } : { code }
+      setSaved({ reader: await terminal.cardTerminal.setReader({ operationId, reader, printsAtTill }) })
     } else await terminal.settings.setCardDevice({ operationId, kind: draft.kind })
     forget()
   })
@@ -72,6 +100,12 @@ export function CardDeviceCard() {
         <>
           <Select label={text.kind} value={draft.kind} options={offered} onValue={kind => set({ kind })} />
           <p className="self-end text-ink-soft text-meta">{text.hints[draft.kind]}</p>
+          {draft.kind === 'reader' && (
+            <>
+              <ReaderFields {...{ draft, set }} saved={saved.reader} error={problems.code} />
+              <PrintsAtTill {...{ draft, set }} />
+            </>
+          )}
           {draft.kind === 'driven' && (
             <>
               <TerminalFields {...{ draft, problems, set }} />
@@ -106,13 +140,19 @@ function TerminalFields(props: {
         error={problems.password}
         hint={text.passwordHint}
       />
-      <div className="self-center">
-        <CheckBox
-          label={text.printsAtTill}
-          checked={draft.printsAtTill}
-          onChecked={printsAtTill => set({ printsAtTill })}
-        />
-      </div>
+      <PrintsAtTill {...props} />
     </>
+  )
+}
+
+function PrintsAtTill({ draft, set }: { draft: CardDeviceDraft; set(part: Partial<CardDeviceDraft>): void }) {
+  return (
+    <div className="self-center">
+      <CheckBox
+        label={text.printsAtTill}
+        checked={draft.printsAtTill}
+        onChecked={printsAtTill => set({ printsAtTill })}
+      />
+    </div>
   )
 }

@@ -69,7 +69,7 @@ const whichCard = ({ cardLastFour }: OwedToCard) => cardLastFour && `${text.card
 const askedMs = 10_000
 
 function Owed({ owed, more }: { owed: OwedToCard; more: number }) {
-  const { taskId, number } = owed
+  const { taskId, number, isInterac } = owed
   const [isAsked, setAsked] = useState(false)
   useEffect(() => {
     if (!isAsked) return
@@ -87,10 +87,10 @@ function Owed({ owed, more }: { owed: OwedToCard; more: number }) {
         <>
           <KeyedButton
             keys={isAsked ? 'Ctrl+F9' : 'Ctrl+F10'}
-            onPress={() => (isAsked ? void act.run('givenByHand') : setAsked(true))}
+            onPress={() => (isAsked || isInterac ? void act.run('givenByHand') : setAsked(true))}
             onBlur={() => setAsked(false)}
           >
-            {isAsked ? text.byHandSure : text.byHand}
+            {isInterac ? text.byHandTask.later : isAsked ? text.byHandSure : text.byHand}
           </KeyedButton>
           <KeyedButton
             kind="primary"

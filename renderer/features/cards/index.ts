@@ -1,3 +1,4 @@
+import { isIntegrated } from '#shared/cards/card-device'
 import type { Feature } from '../../declared/feature'
 import { useCardRefunds } from '../../stores/card-refunds'
 import { useTerminal } from '../../stores/terminal'
@@ -10,7 +11,7 @@ export const feature: Feature = {
       slot: 'strips',
       place: 20,
       needs: 'cashier',
-      useIsShown: () => useTerminal(({ welcome }) => welcome?.cardDevice === 'driven'),
+      useIsShown: () => useTerminal(({ welcome }) => isIntegrated(welcome?.cardDevice)),
       Component: loadedLater('CardTerminalStrip', () => import('./card-terminal-strip')),
     },
     {

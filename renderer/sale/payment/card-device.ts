@@ -1,4 +1,4 @@
-import type { CardDeviceKind } from '#shared/cards/card-device'
+import { type CardDeviceKind, isIntegrated } from '#shared/cards/card-device'
 
 /** A device's result for a charge. `nothing` means it did not respond, so the card may or may not have been charged. */
 export type DeviceResult =
@@ -39,7 +39,7 @@ const patienceMs = 60_000
  * Creates the card device that is configured for this till.
  * - `manual`: the cashier keys the amount into the device and enters the result here.
  * - `simulated`: for training. It never responds by itself; buttons beside the payment stand in for the customer's card.
- * - `driven`: an integrated device, which responds through the `driven` parameter.
+ * - `driven` and `reader`: an integrated device, which responds through the `driven` parameter.
  * @param kindNow returns the kind from this till's settings
  */
 export function createCardDevice(
@@ -63,8 +63,8 @@ export function createCardDevice(
     get kind() {
       return kind
     },
-    charge: (card, signal) => (begin() === 'driven' ? driven.charge(card, signal) : answered(signal)),
-    findOut: (card, signal) => (begin() === 'driven' ? driven.findOut(card, signal) : undefined),
+    charge: (card, signal) => (isIntegrated(begin()) ? driven.charge(card, signal) : answered(signal)),
+    findOut: (card, signal) => (isIntegrated(begin()) ? driven.findOut(card, signal) : undefined),
     answer: word => answerNow(word),
   }
 }

@@ -16,8 +16,8 @@ export function createDrivenDevice(
   cardTerminal: Pick<TerminalClient['cardTerminal'], 'charge' | 'outcome'>,
   wait: (ms: number) => Promise<void>,
 ) {
-  /** Why the last card was not charged, if the terminal gave a reason. */
-  const useRefused = create<{ paymentId?: string; outcome?: NotDone }>(() => ({}))
+  /** Why the last card was not charged, if the terminal gave a reason. With `isByHand`, the next attempt bypasses it. */
+  const useRefused = create<{ paymentId?: string; outcome?: NotDone; isByHand?: boolean }>(() => ({}))
 
   async function wordOf({ paymentId }: AskedCard, signal: AbortSignal, first: () => Promise<CardOutcome>) {
     useRefused.setState({}, true)

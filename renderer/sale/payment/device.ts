@@ -131,6 +131,7 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
         tone: 'danger',
         ...tillText.tender.refundDue(number, dueMinor, currency, inHand),
         ...(device().kind === 'driven' && { next: tillText.tender.refundDueDriven(inHand) }),
+        ...(device().kind === 'reader' && { next: tillText.tender.refundDueReader(inHand) }),
       })
     else if (status === 'reserved') notify({ tone: 'warn', ...tillText.tender.stillReserved(number, inHand) })
     else notify(withHoldAgain({ tone: 'warn', ...tillText.tender.letGo(number, inHand) }, lines))

@@ -22,6 +22,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   STRIPE_KEY_REFUSED: { why: 'lacks', lacks: ['refunds'] },
   STRIPE_IN_USE: { links: 2, refunds: 0 },
   BELOW_STRIPE_MINIMUM: { minimumMinor: 50, currency: 'EUR' },
+  CARD_UNDECIDED: {},
   RESERVATION_OVERDUE: { number: 'T01-000007' },
   CANNOT_REFUND_CARD: { why: 'refunded', leftMinor: 20_00, currency: 'EUR' },
   MAIL_CODE_PAUSED: { retryAfterMs: 60_000 },

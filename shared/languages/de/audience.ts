@@ -95,6 +95,7 @@ export const guestText: Catalogue['guestText'] = {
       connecting: 'Das Kartenterminal wird vorbereitet.',
       working: 'Bitte folgen Sie dem Kartenterminal.',
       'present-card': 'Halten Sie Karte oder Telefon an das Kartenterminal.',
+      'key-card': 'Bitte folgen Sie dem Kartenterminal.',
       'watch-pad': 'Bitte folgen Sie dem Kartenterminal.',
       'wrong-pin': 'Die PIN war falsch. Bitte versuchen Sie es noch einmal.',
       'asking-bank': 'Ihre Bank wird gefragt.',

@@ -6,6 +6,7 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
     connecting: 'Terminal wird gerufen …',
     working: 'Bitte warten …',
     'present-card': 'Bitte Karte vorhalten',
+    'key-card': 'Kartendaten am Lesegerät eingeben',
     'watch-pad': 'Eingabe am Terminal',
     'wrong-pin': 'Falsche PIN',
     'asking-bank': 'Bank wird gefragt …',
@@ -44,6 +45,18 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
       what: 'Das Kartenterminal verlangt eine Initialisierung oder Diagnose.',
       next: 'Starten Sie sie in seinem Menü, oder rufen Sie den Anbieter an.',
     },
+    'too-small': {
+      what: 'Der Betrag liegt unter dem Mindestbetrag von Stripe.',
+      next: 'Wählen Sie eine andere Zahlart.',
+    },
+    'reader-offline': {
+      what: 'Stripe erreicht das Lesegerät nicht.',
+      next: 'Prüfen Sie Strom und Internetverbindung.',
+    },
+    'reader-unknown': {
+      what: 'Dieses Lesegerät ist im Stripe-Konto nicht registriert.',
+      next: 'Die Leitung kann es in den Einstellungen dieser Kasse neu registrieren.',
+    },
     lost: { what: 'Die Verbindung ist abgerissen.', next: 'Laut Terminal ist kein Geld geflossen.' },
   },
   code: code => `(Code ${code})`,
@@ -76,6 +89,25 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
   close: 'Schließen',
   unprinted: 'Ein Beleg des Kartenterminals wurde nicht gedruckt',
   printAgain: 'Drucken',
+
+  reader: {
+    which: 'Lesegerät',
+    register: 'Neues Lesegerät registrieren',
+    simulated: 'Simuliertes Lesegerät',
+    code: 'Registrierungscode',
+    codeHint: 'Erzeugen Sie in den Einstellungen des Geräts einen Kopplungscode.',
+    noCode: 'Geben Sie den Code ein, den das Lesegerät anzeigt.',
+    simulatedWhy: 'Dieses Lesegerät ist eine Simulation. Es fließt kein Geld.',
+    goodCard: 'Gültige Karte vorhalten',
+    declinedCard: 'Abgelehnte Karte vorhalten',
+    byPhone: 'Karte am Telefon',
+    byHand: 'Anderes Terminal nutzen',
+    undecided: amount => `${amount} wurden möglicherweise abgebucht`,
+    undecidedWhy:
+      'Stripe hat das Ergebnis nicht bestätigt. Die Kasse fragt weiter nach, und die Plätze bleiben belegt. Kassieren Sie nicht erneut.',
+    interac: amount => `${amount} können erstattet werden, sobald die Interac-Karte vorliegt`,
+    refund: 'Am Lesegerät erstatten',
+  },
 
   settings: {
     hostHint: 'Das Terminal zeigt sie in seinem Netzwerkmenü.',

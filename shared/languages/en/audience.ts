@@ -14,6 +14,7 @@ const card: Record<CardStatus, string> = {
   connecting: 'The card terminal is getting ready.',
   working: 'Please follow the instructions on the card terminal.',
   'present-card': 'Tap your card or phone on the card terminal.',
+  'key-card': 'Please follow the instructions on the card terminal.',
   'watch-pad': 'Please follow the instructions on the card terminal.',
   'wrong-pin': 'Incorrect PIN. Please try again.',
   'asking-bank': 'Contacting your bank.',

@@ -6,6 +6,7 @@ const statuses: Record<CardStatus, string> = {
   connecting: 'Connecting to the terminal…',
   working: 'Please wait…',
   'present-card': 'Please present the card',
+  'key-card': 'Key the caller’s card into the reader',
   'watch-pad': 'Waiting for the customer',
   'wrong-pin': 'Wrong PIN',
   'asking-bank': 'Authorising…',
@@ -15,7 +16,7 @@ const statuses: Record<CardStatus, string> = {
   'finding-out': 'No response. Checking the status…',
 }
 
-const problems: Record<CardProblem, Sentence> = {
+const problems: Record<Exclude<CardProblem, 'stripe'>, Sentence> = {
   declined: { what: 'The card was declined.', next: 'Try again or use another card.' },
   aborted: { what: 'The transaction was cancelled.', next: 'No money was transferred.' },
   busy: { what: 'The terminal is busy.', next: 'Follow the instructions on its display, then try again.' },
@@ -44,6 +45,15 @@ const problems: Record<CardProblem, Sentence> = {
   'needs-service': {
     what: 'The card terminal needs to be initialised or checked.',
     next: 'Do this from the terminal’s menu, or call your provider.',
+  },
+  'too-small': { what: 'This amount is below Stripe’s minimum.', next: 'Choose another payment method.' },
+  'reader-offline': {
+    what: 'Stripe cannot reach the reader.',
+    next: 'Check its power and internet connection.',
+  },
+  'reader-unknown': {
+    what: 'This reader is not registered with the venue’s Stripe account.',
+    next: 'A manager can register it again under Manage → This till.',
   },
   lost: { what: 'The connection was lost.', next: 'The terminal reports that no money was transferred.' },
 }
@@ -81,6 +91,25 @@ export const cardTerminalText = {
   close: 'Close',
   unprinted: 'A card receipt was not printed',
   printAgain: 'Print receipt',
+
+  reader: {
+    which: 'Reader',
+    register: 'Register a new reader',
+    simulated: 'Simulated reader',
+    code: 'Registration code',
+    codeHint: 'Generate a pairing code in the reader’s settings.',
+    noCode: 'Enter the code that the reader shows.',
+    simulatedWhy: 'This reader is a simulation. No money is taken.',
+    goodCard: 'Present a good card',
+    declinedCard: 'Present a declined card',
+    byPhone: 'Card by phone',
+    byHand: 'Use a standalone terminal',
+    undecided: (amount: string) => `${amount} may have been charged`,
+    undecidedWhy:
+      'Stripe has not confirmed the result. The till keeps asking, and the seats stay taken. Do not take another payment.',
+    interac: (amount: string) => `${amount} can be refunded when the customer presents their Interac card`,
+    refund: 'Refund at the reader',
+  },
 
   settings: {
     hostHint: 'You can find this in the terminal’s network menu.',

@@ -38,6 +38,7 @@ import {
   UsedCallout,
 } from './callouts'
 import { GoodsCard } from './goods-card'
+import { InteracCallout } from './interac-callout'
 import { MoneyCard } from './money-card'
 import { TicketsCard } from './tickets-card'
 import { Timeline } from './timeline'
@@ -96,6 +97,7 @@ function Shown({ view, code }: { view: OrderView; code: string | undefined }) {
         )}
         <CalledOffCallouts view={view} />
         <StripeCallouts order={order} />
+        {!isLocked && <InteracCallout order={order} />}
         <GivenUp orderId={order.orderId} />
         {!isLocked && <MayLackSteps order={order} />}
         <OverCallout over={view.over} />

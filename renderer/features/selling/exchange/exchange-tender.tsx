@@ -1,7 +1,9 @@
 import { CreditCard } from 'lucide-react'
+import { useState } from 'react'
+import { isIntegrated } from '#shared/cards/card-device'
 import { originOf } from '#shared/orders/elsewhere'
 import type { ExchangeInProgress, ExchangeSettlement } from '../../../sale/exchange/exchange-store'
-import { exchanging, useExchange } from '../../../sale/page-till'
+import { exchanging, pageTill, useExchange } from '../../../sale/page-till'
 import type { DeviceResult } from '../../../sale/payment/card-device'
 import type { Bill } from '../../../sale/rules/bill'
 import { useTerminal } from '../../../stores/terminal'
@@ -97,7 +99,8 @@ function AtDevice({
   settlement: ExchangeSettlement
   currency: string
 }) {
-  const kind = useTerminal(state => state.welcome?.cardDevice ?? 'manual')
+  const [isByHand] = useState(pageTill.drivenDevice.useRefused.getState().isByHand)
+  const kind = useTerminal(state => (!isByHand && state.welcome?.cardDevice) || 'manual')
   const answer = (word: DeviceResult) => {
     if (word.says === 'nothing') exchanging.unanswered()
     else if (word.says === 'declined') void exchanging.notCharged()
@@ -141,12 +144,13 @@ function Declined({
     changeMinor: cashOf(parts, currency).changeMinor,
     currency,
   }
+  const onCard = () => payParts([...parts, { method: 'card', amountMinor: cardMinor }])
   return (
-    <DeclinedFrame card={card}>
+    <DeclinedFrame card={card} onCard={onCard}>
       <Instead
         card={card}
         onCash={cash => payParts(withCashInstead(parts, cash, currency))}
-        onCard={() => payParts([...parts, { method: 'card', amountMinor: cardMinor }])}
+        onCard={onCard}
         onLetGo={leaveExchange}
         onBack={() => showPanel('notes')}
       >
@@ -162,7 +166,7 @@ function Charged({ settlement, currency }: { settlement: ExchangeSettlement; cur
   const again = () => void exchanging.charged()
   useOwnKeys({ Enter: again }, true)
   // With an integrated card terminal, the refund is made from the strip, so the cashier must not also make it manually.
-  const isDriven = useTerminal(state => state.welcome?.cardDevice === 'driven')
+  const isDriven = useTerminal(state => isIntegrated(state.welcome?.cardDevice))
   return (
     <CardFrame
       icon={<CreditCard size={18} aria-hidden className="text-accent" />}

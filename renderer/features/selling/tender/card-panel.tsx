@@ -1,11 +1,14 @@
 import { Check, CircleHelp, CreditCard } from 'lucide-react'
+import { isIntegrated } from '#shared/cards/card-device'
 import { cardDevice, devicePayments, useAsking } from '../../../sale/page-till'
 import type { DevicePayment } from '../../../sale/payment/device-payment'
 import type { CurrentSale, DeviceStatus } from '../../../sale/payment/sale'
+import { useCardDesk } from '../../../stores/card-terminal'
 import { useTimeZone } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
 import { clockTime } from '../../../ui/dates'
 import { useHelpTopic } from '../../../ui/help-topic'
+import { loadedLater, Nothing } from '../../../ui/loaded-later'
 import { formatMoney, tenderText } from '../../../ui/text'
 import { useOwnKeys } from '../../../ui/use-own-keys'
 import { CardFrame } from './card-frame'
@@ -16,14 +19,21 @@ import { counterTendersOf } from './split'
 import { useTender } from './tender-store'
 
 const text = tenderText.card
+const Undecided = loadedLater('Undecided', () => import('./driven-card'), Nothing)
 
 /** A card payment: instructions for the device, its result, and the next steps. */
 export function CardPanel({ sale }: { sale: CurrentSale & { step: 'device' | 'settling' } }) {
   useHelpTopic('counter/selling#take-a-card-payment')
   const { payment } = sale
+  const isUndecided = useCardDesk(({ undecided }) => undecided === payment.paymentId)
   if (sale.step === 'settling') return <Settling payment={payment} operationId={sale.word.operationId} />
   if (sale.is === 'declined') return <Declined payment={payment} />
-  if (sale.is === 'unanswered') return <WasItCharged payment={payment} />
+  if (sale.is === 'unanswered')
+    return isUndecided ? (
+      <Undecided card={payment} amount={cardMoney(payment)} />
+    ) : (
+      <WasItCharged payment={payment} />
+    )
   const { paymentId, number, cashMinor, currency } = payment
   return (
     <DeviceAnswers
@@ -86,7 +96,7 @@ function Declined({ payment }: { payment: DevicePayment }) {
   const inParts = useTender(({ panel }) => panel === 'split' || panel === 'gift')
   const chargedMinor = cards.reduce((sum, card) => (card.isCharged ? sum + card.amountMinor : sum), 0)
   return (
-    <DeclinedFrame card={payment}>
+    <DeclinedFrame card={payment} onCard={devicePayments.askAgain}>
       <CardsOfSale payment={payment} is="declined" />
       {inParts ? (
         <SplitPanel
@@ -121,7 +131,7 @@ function WasItCharged({ payment }: { payment: DevicePayment }) {
   const timeZone = useTimeZone()
   const yes = () => void devicePayments.say('charged')
   const due = () => void devicePayments.say('refund-due')
-  const askAgain = cardDevice.kind === 'driven' ? devicePayments.findOut : undefined
+  const askAgain = isIntegrated(cardDevice.kind) ? devicePayments.findOut : undefined
   const root = useOwnKeys(
     { 'Alt+Y': yes, 'Alt+N': devicePayments.declined, 'Alt+R': due, F9: askAgain },
     true,

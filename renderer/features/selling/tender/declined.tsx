@@ -31,7 +31,11 @@ interface DeclinedCard {
 }
 
 /** Shown above the other payment methods: reports that the card was declined, and how much cash the cashier is holding. */
-export function DeclinedFrame({ card, children }: { card: DeclinedCard; children: ReactNode }) {
+export function DeclinedFrame({
+  card,
+  onCard,
+  children,
+}: Pick<InsteadProps, 'card' | 'onCard' | 'children'>) {
   const { paymentId, cardMinor, cashMinor, currency } = card
   const refused = pageTill.drivenDevice.useRefused(last =>
     last.paymentId === paymentId ? last.outcome : undefined,
@@ -47,7 +51,7 @@ export function DeclinedFrame({ card, children }: { card: DeclinedCard; children
   )
   if (refused)
     return (
-      <NotCharged amount={amount} outcome={refused}>
+      <NotCharged amount={amount} outcome={refused} onCard={onCard}>
         {ways}
       </NotCharged>
     )

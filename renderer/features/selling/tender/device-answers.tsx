@@ -1,6 +1,7 @@
 import { CreditCard } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { CardDeviceKind } from '#shared/cards/card-device'
+import { type CardDeviceKind, isIntegrated } from '#shared/cards/card-device'
+import { pageTill } from '../../../sale/page-till'
 import type { AskedCard, DeviceResult } from '../../../sale/payment/card-device'
 import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
@@ -32,8 +33,12 @@ interface DevicePrompt {
 
 /** Shows the status of an integrated card terminal. For other devices, lets the cashier enter the result. */
 export function DeviceAnswers({ kind, ...asked }: DevicePrompt & { kind: CardDeviceKind }) {
-  if (kind === 'driven') return <AtDriven {...asked} />
-  return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} />
+  if (isIntegrated(kind)) return <AtDriven {...asked} isReader={kind === 'reader'} />
+  const onWord = (word: DeviceResult) => {
+    pageTill.drivenDevice.useRefused.setState({}, true)
+    asked.onWord(word)
+  }
+  return kind === 'simulated' ? <Simulated {...asked} /> : <OnTheCounter {...asked} onWord={onWord} />
 }
 
 function OnTheCounter({ amount, why = text.keyInWhy, onWord, children }: DevicePrompt) {

@@ -70,6 +70,10 @@ export const stripeSentences: RefusalTexts<typeof stripeRefusals> = {
     what: `Stripe bucht keine Beträge unter ${formatMoney(minimumMinor, currency)} ab.`,
     next: 'Wählen Sie eine andere Zahlungsart.',
   }),
+  CARD_UNDECIDED: () => ({
+    what: 'Das Lesegerät hat diese Karte möglicherweise belastet.',
+    next: 'Fragen Sie den Status erneut ab. Die Plätze bleiben belegt, bis Stripe antwortet.',
+  }),
   RESERVATION_OVERDUE: ({ number }) => ({
     what: `Die Reservierung ${number} ist abgelaufen.`,
     next: 'Verlängern Sie sie und senden Sie dann den Zahlungslink.',

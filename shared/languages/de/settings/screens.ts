@@ -187,11 +187,13 @@ export const settingsText: Catalogue['settingsText'] = {
     kind: 'Kartenzahlungen nutzen',
     kinds: {
       manual: 'Das Kartenterminal am Schalter',
+      reader: 'Ein Stripe-Lesegerät (experimentell)',
       driven: 'Ein Kartenterminal im Netz (ZVT)',
       simulated: 'Ein Übungsterminal',
     },
     hints: {
       manual: 'Das Personal gibt dort den Betrag und hier das Ergebnis ein.',
+      reader: 'Die Kasse sendet den Betrag über Stripe. Sie braucht dafür Internet und den Stripe-Schlüssel.',
       driven: 'Die Kasse sendet den Betrag, und der Verkauf schließt von selbst ab.',
       simulated:
         'Zum Üben: Sie wählen das Ergebnis, und es fließt kein Geld. Die Kasse weist solange darauf hin.',

@@ -64,6 +64,10 @@ export const stripeSentences: RefusalTexts<typeof stripeRefusals> = {
     what: `Stripe cannot charge less than ${formatMoney(minimumMinor, currency)}.`,
     next: 'Take the payment in another way.',
   }),
+  CARD_UNDECIDED: () => ({
+    what: 'The reader may have charged this card.',
+    next: 'Check its status again. The seats stay taken until Stripe answers.',
+  }),
   RESERVATION_OVERDUE: ({ number }) => ({
     what: `Reservation ${number} has expired.`,
     next: 'Extend it, then send the payment link.',

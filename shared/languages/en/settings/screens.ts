@@ -199,11 +199,13 @@ export const settingsText = {
     kind: 'Card terminal',
     kinds: {
       manual: 'Standalone card terminal',
+      reader: 'Stripe reader (experimental)',
       driven: 'Network card terminal (ZVT)',
       simulated: 'Simulated terminal for training',
     },
     hints: {
       manual: 'The cashier keys the amount into the terminal and records the result on the till.',
+      reader: 'The till sends the amount through Stripe, so it needs the internet and the Stripe key.',
       driven: 'The till sends the amount to the terminal and completes the sale automatically.',
       simulated:
         'You choose the result of each payment, and no money is taken. The counter shows a notice while this option is selected.',

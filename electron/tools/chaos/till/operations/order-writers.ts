@@ -19,6 +19,8 @@ type AboutOrders =
 
 /** These name an order, but leave it unchanged. */
 type WritesElsewhere =
+  // The order changes only when Stripe reports the refund.
+  | 'cardTerminal.refundAtReader'
   | `api.${'get' | 'list'}${string}`
   | `pickUps.${string}`
   | `${'selling' | 'seasons'}.hold`

@@ -101,6 +101,8 @@ const mayImport = {
   'electron/hosts/browser': forHosts,
   'electron/hosts/desktop': [...forHosts, 'resources/icons'],
   'electron/hosts/cli': [
+    // `prove-payments` starts a temporary venue without a data folder, so it does not go through the launcher.
+    'electron/application/startup/payment-test/index.ts',
     'electron/checks',
     'electron/cluster/data-folder',
     'electron/cluster/etcd',
@@ -181,7 +183,7 @@ const capabilityOrder = {
     ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'paper', 'stripe', 'cards', 'door'],
     ...['events', 'moves', 'house-seats', 'cancelling', 'demo', 'training', 'imports'],
-    ...['reports', 'mail', 'notifications', 'waiting', 'accounts', 'payments'],
+    ...['reports', 'mail', 'notifications', 'waiting', 'accounts', 'payments', 'payment-test'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
     ...['promoters', 'audience', 'api'],
     ...['pick-ups', 'packs', 'seasons', 'donors'],

@@ -66,6 +66,7 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
     'mail.server': { server: null },
     'mail.outbox': { hasServer: true, messages: [], count: 0 },
     'mail.ofOrder': { hasServer: true, messages: [], count: 0 },
+    'paymentTest.state': {},
     'stripe.setup': { isPractice: false, keyAt: [] },
     'venueServer.eventLink': { link: 'https://karten.example/?event=e7' },
     'audienceDesk.rules': usualAudienceRules,

@@ -55,6 +55,8 @@ export const venueActions = {
   'stripe-account-set': z.object({ accountId: text.nullable() }),
   /** The key itself is stored only on the till. */
   'stripe-key-saved': z.object({}),
+  /** `warnings` names the checks in which Stripe differed from the simulation. */
+  'payment-test-passed': z.object({ warnings: z.array(text) }),
   'payment-link-made': z.object({ number: text, amountMinor: number, currency: text }),
   'refunds-started': z.object({ orders: number }),
   'payment-alert-dismissed': z.object({ number: text, kind: text }),

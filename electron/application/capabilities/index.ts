@@ -24,6 +24,7 @@ import { notificationsCapability, notifierCapability } from '../../services/noti
 import { ordersCapability } from '../../services/orders'
 import { packsCapability } from '../../services/packs'
 import { paperCapability, type SystemPrinters } from '../../services/paper'
+import { type PaymentTester, paymentTestCapability } from '../../services/payment-test'
 import { paymentsCapability } from '../../services/payments'
 import { pickUpsCapability } from '../../services/pick-ups'
 import { promotersCapability } from '../../services/promoters'
@@ -77,7 +78,13 @@ export const floors = [
   ],
   [reportsCapability, mailCapability, notificationsCapability, notifierCapability],
   [backupsCapability, clusterCapability, tillsCapability, computersCapability, logsCapability],
-  [waitingCapability, waitingFromOutsideCapability, accountsCapability, paymentsCapability],
+  [
+    waitingCapability,
+    waitingFromOutsideCapability,
+    accountsCapability,
+    paymentsCapability,
+    paymentTestCapability,
+  ],
   [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability],
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability, donorsCapability],
 ] as const
@@ -93,6 +100,7 @@ export interface CounterTerminal extends Terminal, OfflineServices {
   printers: SystemPrinters | undefined
   secrets: SecretStore | undefined
   openSites: OpenSites
+  testPayments: PaymentTester
 }
 
 /** The counter's services, once started. */

@@ -10,6 +10,7 @@ import {
   type WatchingTerminal,
   watchForSecondCluster,
 } from '../../services/computers/second-cluster'
+import type { PaymentTester } from '../../services/payment-test'
 import type { InvitationService } from '../../services/tills'
 import type { Computer } from '../../terminal/computer'
 import type { Neighbours } from '../../terminal/discovery/neighbours'
@@ -61,7 +62,19 @@ export async function startTerminal(options: CounterOptions, running: Running): 
   }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
   const offlineServices = await options.offlineServices.open(terminal.ownDir)
-  const counter = { ...terminal, ...offlineServices, computer, printers, secrets, stripeAt, openSites: sites }
+  const { log } = options
+  const testPayments: PaymentTester = async run =>
+    (await import('./payment-test')).testPayments({ ...run, version, log, stripeAt })
+  const counter = {
+    ...terminal,
+    ...offlineServices,
+    computer,
+    printers,
+    secrets,
+    openSites: sites,
+    stripeAt,
+    testPayments,
+  }
   const starting: Promise<Services> = startCapabilities(floors, 'counter', counter)
   const services = await starting
   invitations = services.invitations

@@ -89,6 +89,10 @@ export const installedCommands: CliCommands = {
     summary: 'exports a list, a seating plan or the venue’s data in TickETCD format',
     load: async () => (await import('./transfer')).exportCommand,
   },
+  'prove-payments': {
+    summary: 'tests card payments against a Stripe sandbox',
+    load: async () => (await import('./prove-payments')).provePaymentsCommand(),
+  },
   'self-test': {
     summary: 'checks that the application works on this computer',
     load: async () => (await import('./self-test')).selfTestCommand,

@@ -6,7 +6,8 @@ import { type KeyOptions, keepKey } from './key'
 import { createSetup } from './setup'
 
 export type { StripeAccount } from './account'
-export { isRejected, listAll, type StripeCall, unlessRejected } from './client'
+export { isRejected, listAll, openClient, type StripeCall, unlessRejected } from './client'
+export { missingPermissions } from './permissions'
 export { changeStatus, keyHolders, stripeModeOf, venueMarkOf } from './status'
 
 type Needs = { settings: SettingsService } & Pick<KeyOptions, 'secrets'> & Pick<AccountOptions, 'stripeAt'>

@@ -13,7 +13,38 @@ const connected = {
   ],
 }
 
+const passed = (name: string) => ({ name, status: 'ok', differences: [] })
+const pending = { what: 'refund.status', expected: 'succeeded', found: 'pending' }
+const checks = [
+  ...['permissions', 'reader', 'sale'].map(passed),
+  { name: 'refund', status: 'warning', differences: [pending] },
+]
+const testing = (test: object, shows: GalleryState['shows']): GalleryState => ({
+  path,
+  answers: { 'paymentTest.state': { test: { against: 'stripe', checks, links: [], ...test } } },
+  shows,
+})
+const links = ['link', 'released-link'].map((name, n) => ({
+  name,
+  url: `https://pay.example/test_4gM5kDa1b2c3d4e5f6g7h0${n}`,
+}))
+const notCaptured = {
+  name: 'link',
+  status: 'failed',
+  differences: [{ what: 'stripe.balance', expected: '20000', found: '0' }],
+}
+
 export const states: Record<string, GalleryState> = {
+  'payment-test/links': testing({ is: 'running', links }, ({ paymentTestText }) => paymentTestText.pay),
+  'payment-test/passed': testing({ is: 'passed' }, ({ paymentTestText }) => paymentTestText.warned),
+  'payment-test/failing': testing(
+    { is: 'failed', checks: [...checks, notCaptured] },
+    ({ paymentTestText }) => paymentTestText.failed,
+  ),
+  'payment-test/simulation': testing(
+    { is: 'passed', against: 'simulation', checks: ['reader', 'sale'].map(passed) },
+    ({ paymentTestText }) => paymentTestText.onlySimulation,
+  ),
   'stripe/full': {
     path,
     answers: { 'stripe.setup': connected },

@@ -12,6 +12,7 @@ import { Alerts } from '../payments/alerts'
 import { paymentTroubles } from '../payments/troubles'
 import { AccountCard } from './account-card'
 import { KeyCard } from './key-card'
+import { PaymentTestCard } from './payment-test-card'
 
 /** Poll, because other tills start, stop and are given the key. */
 const readEveryMs = 3_000
@@ -41,7 +42,10 @@ export function StripePage() {
             </Callout>
           )}
           {setup?.account && <AccountCard setup={setup} onChanged={readAgain} />}
+          {/* The test comes first in a venue that has yet to connect a live key. */}
+          {setup && !setup.mode && <PaymentTestCard setup={setup} />}
           {setup && <KeyCard setup={setup} onChanged={readAgain} />}
+          {setup?.mode && <PaymentTestCard setup={setup} />}
         </div>
       </div>
     </Page>

@@ -1,7 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { exercisesFor } from '#shared/training/exercises'
 import { asTrainee, practicePin } from '#shared/training/trainee'
-import { writeAll } from '../../../cluster/etcd/bulk'
+import { type BulkEntry, writeAll } from '../../../cluster/etcd/bulk'
 import { defaultNamespace as namespace } from '../../../data/keyspace'
 import { mkdir } from '../../../platform/os/file-system'
 import { copyOfVenue, offeredIn, performancesToCopy } from '../../../services/training/copy'
@@ -13,6 +13,7 @@ import { startCapabilities } from '../../../terminal/start'
 import { createStatusBoard } from '../../../terminal/status'
 import { floors, type Services } from '../../capabilities'
 import { findCluster, loadClient } from '../find-cluster'
+import type { TerminalOptions } from '../join-cluster'
 import type { AppOptions } from '../options'
 import { joinCopy } from './join-copy'
 import type { OpenCopy } from './keep-copy'
@@ -38,16 +39,10 @@ export async function startPractice(
   const entries = await copyOfVenue(real, performances)
 
   const log = realLog.child({ 'labels.training': true })
-  const own = { dataDir, version, log, clock, nodes: 1 } as const
   const running = new Running()
   try {
     await mkdir(dataDir, { recursive: true, mode: 0o700 })
-    const status = running.add(createStatusBoard(clock))
-    const cluster = await findCluster(own, status, running)
-    const { connect } = await loadClient()
-    const connection = running.add(connect({ endpoints: cluster.endpoints, namespace, seed: dataDir, log }))
-    await writeAll({ connection, entries, signal })
-    const terminal = await joinCopy({ ...own, cluster, status, signal }, running)
+    const { terminal, status } = await startCopy({ dataDir, version, log, clock, signal }, entries, running)
     const services = await startCapabilities(floors, 'training', terminal)
     const pinHash = await hashPassword(practicePin)
     return {
@@ -63,4 +58,20 @@ export async function startPractice(
     await running.close()
     throw error
   }
+}
+
+/** Starts one etcd node in `dataDir` that holds only `entries`, and a terminal on it. */
+export async function startCopy(
+  options: Pick<TerminalOptions, 'dataDir' | 'version' | 'log' | 'clock' | 'signal'>,
+  entries: BulkEntry[],
+  running: Running,
+) {
+  const { dataDir, log, clock, signal } = options
+  const own = { ...options, nodes: 1 } as const
+  const status = running.add(createStatusBoard(clock))
+  const cluster = await findCluster(own, status, running)
+  const { connect } = await loadClient()
+  const connection = running.add(connect({ endpoints: cluster.endpoints, namespace, seed: dataDir, log }))
+  await writeAll({ connection, entries, signal })
+  return { status, terminal: await joinCopy({ ...own, cluster, status }, running) }
 }

@@ -31,7 +31,7 @@ const links = ['link', 'released-link'].map((name, n) => ({
 const notCaptured = {
   name: 'link',
   status: 'failed',
-  differences: [{ what: 'stripe.balance', expected: '20000', found: '0' }],
+  differences: [{ what: 'stripe.net_amount', expected: '20000', found: '0' }],
 }
 
 export const states: Record<string, GalleryState> = {

@@ -102,18 +102,15 @@ function Progress({ test }: { test: PaymentTestProgress }) {
       {test.links.map(({ name, url }) => (
         <div key={name} className="flex items-center gap-3">
           <QrCode code={url} size="size-28 shrink-0" />
-          <div className="min-w-0 grow">
-            <p className="text-label">{text.checks[name]}</p>
-            {/* The desktop application opens no other sites. */}
-            <a
-              href={'ticketcd' in window ? undefined : url}
-              target="_blank"
-              rel="noreferrer"
-              className="select-text break-all"
-            >
-              {url}
-            </a>
-          </div>
+          {/* The desktop application opens no other sites. */}
+          <a
+            href={'ticketcd' in window ? undefined : url}
+            target="_blank"
+            rel="noreferrer"
+            className="min-w-0 select-text break-all [&[href]]:text-accent [&[href]]:underline"
+          >
+            {url}
+          </a>
           <CopyButton text={url} label={text.copy} done={text.copied} />
         </div>
       ))}

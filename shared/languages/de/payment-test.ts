@@ -7,7 +7,7 @@ export const paymentTestText: Catalogue['paymentTestText'] = {
   hasPassed: 'Bestanden',
   key: 'Testschlüssel',
   keyHint:
-    'Erstellen Sie in einer Sandbox einen eingeschränkten Schlüssel mit denselben Berechtigungen. Er wird nicht gespeichert.',
+    'Erstellen Sie in einer Sandbox einen eingeschränkten Schlüssel mit den Berechtigungen auf dieser Seite. Er wird nicht gespeichert.',
   needsTestKey: 'Fügen Sie einen Testschlüssel ein. Er beginnt mit rk_test_.',
   start: 'Zahlungstest starten',
   simulate: 'Simulation testen',

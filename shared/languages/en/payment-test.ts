@@ -21,7 +21,8 @@ export const paymentTestText = {
     'This test must pass before you connect the first live key. It takes about two minutes, and makes payments in a temporary venue and a Stripe sandbox, so no real money moves.',
   hasPassed: 'Passed',
   key: 'Test key',
-  keyHint: 'Create a restricted key with the same permissions in a sandbox. It is not saved.',
+  keyHint:
+    'In a Stripe sandbox, create a restricted key with the permissions listed on this page. It is not saved.',
   needsTestKey: 'Paste a test key, which begins with rk_test_.',
   start: 'Run payment test',
   simulate: 'Test the simulation',

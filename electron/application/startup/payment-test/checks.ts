@@ -76,8 +76,8 @@ export async function runChecks(till: TrainingServices, options: CheckOptions): 
     const received = sum(intents.map(one => one.amount_received)) - sum(refunded.map(one => one.amount))
     report(name, {
       money: {
-        'stripe.balance': [toStripeAmount(keptMinor, currency).amount, received],
-        'order.balance': [keptMinor, recordedMinor],
+        'stripe.net_amount': [toStripeAmount(keptMinor, currency).amount, received],
+        'order.net_amount': [keptMinor, recordedMinor],
         'payment_intent.amount_capturable': [0, sum(intents.map(one => one.amount_capturable))],
       },
       seen: {

@@ -2,6 +2,7 @@ import type { ConcernedParty } from '#shared/cancelling/contract'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
+import { noPayments } from '../payments/examples'
 
 const names = ['Maeve Brennan', 'Tomás Costa', 'Tomás Costa', 'Jon Eklund', 'Ruth Tansey', undefined]
 const at = '2026-03-12T10:00:00.000Z'
@@ -135,11 +136,13 @@ export const states: Record<string, GalleryState> = {
   },
   'cancelling/stripe-progress': {
     path: '/manage/events/cancel/:seated',
-    change(recording) {
-      guests(true)(recording)
-      const batches = [{ eventId: recording.seated.value.event.eventId, done: 112, total: 340 }]
-      const refunds = [{ orderId: 'order-1', amountMinor: 58_00, waitsFor: 'funds' }]
-      Object.assign(recording.answers, { 'payments.state': { links: [], alerts: [], batches, refunds } })
+    change: guests(true, { eventId: 'salt' }),
+    answers: {
+      'payments.state': {
+        ...noPayments,
+        batches: [{ eventId: 'salt', done: 112, total: 340 }],
+        refunds: [{ orderId: 'order-1', amountMinor: 58_00, waitsFor: 'funds' }],
+      },
     },
     shows: ({ cancellingText }) => cancellingText.stripe.progress(112, 340),
   },

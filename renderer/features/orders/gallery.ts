@@ -2,6 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
+import { noPayments } from '../payments/examples'
 
 /** The recorded order of three seats, before it was paid. */
 function unpaid({ answers }: Recording) {
@@ -68,10 +69,6 @@ function refundFailed(recording: Recording) {
     { ...refund, refundId: 'failed.due', operationId: 'failed', status: 'due', isDeposit: true, reopens },
     { ...refund, refundId: 'second.1', operationId: 'second', amountMinor: 5_00 },
   )
-  const refunds = [{ refundId: 'second.1', waitsFor: 'funds' }]
-  Object.assign(recording.answers, {
-    'payments.state': { mode: 'simulation', links: [], alerts: [], batches: [], refunds },
-  })
 }
 
 const list = {
@@ -119,6 +116,13 @@ export const states: Record<string, GalleryState> = {
   'order/stripe-failed': {
     path: '/orders/:order',
     change: refundFailed,
+    answers: {
+      'payments.state': {
+        ...noPayments,
+        mode: 'simulation',
+        refunds: [{ refundId: 'second.1', waitsFor: 'funds' }],
+      },
+    },
     keys: ['Alt+b'],
     shows: ({ ordersText }) => ordersText.stripe.funds,
   },

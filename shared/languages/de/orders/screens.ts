@@ -192,7 +192,7 @@ export const ordersText: Catalogue['ordersText'] = {
     onItsWay: 'unterwegs',
     funds: 'wartet auf Guthaben im Stripe-Konto',
     failed: 'fehlgeschlagen',
-    cameBack: 'Von Stripe zurückgebucht',
+    cameBack: 'Fehlgeschlagene Erstattung, zurückgebucht',
     dueAgain: sum => `Die Erstattung von ${sum} auf die Karte ist fehlgeschlagen.`,
     payAgain: 'Sie ist wieder offen. Erstatten Sie erneut auf die Karte oder auf anderem Weg.',
     disputed: sum => `Der Gast hat die Kartenzahlung über ${sum} angefochten.`,

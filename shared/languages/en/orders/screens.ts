@@ -206,7 +206,7 @@ export const ordersText = {
     onItsWay: 'on its way',
     funds: 'waiting for funds in the Stripe balance',
     failed: 'failed',
-    cameBack: 'Returned by Stripe',
+    cameBack: 'Failed refund, returned by Stripe',
     dueAgain: (sum: string) => `The card refund of ${sum} failed.`,
     payAgain: 'It is due again. Send it to the card once more, or refund it by another method.',
     disputed: (sum: string) => `The customer has disputed the card payment of ${sum}.`,

@@ -46,10 +46,8 @@ import { useCorrecting } from './correcting'
 import { CutShortStrips } from './cut-short/cut-short-strips'
 import { EventHeading } from './event-heading'
 import { LastSaleStrip } from './last-sale-strip'
-import { LostAnswerCard } from './lost-answer-card'
 import { OpenPayments } from './open-payments'
 import { BasketTools, RecallButton } from './tools'
-import { UndoStrip } from './undo-strip'
 
 const text = tenderText.reserve
 
@@ -80,6 +78,8 @@ const RecallList = loadedBeside('RecallList', () => import('./recall-list'))
 const ApprovalForm = loadedBeside('ApprovalForm', () => import('./approval-form'))
 const GoodsList = loadedBeside('GoodsList', () => import('../goods/goods-list'))
 const CashCorrection = loadedBeside('CashCorrection', () => import('./cash-correction'))
+const LostAnswerCard = loadedBeside('LostAnswerCard', () => import('./lost-answer-card'))
+const UndoStrip = loadedBeside('UndoStrip', () => import('./undo-strip'))
 const MailLine = loadedBeside('MailLine', () => import('../paper/mail-line'))
 const LinkLine = loadedLater('LinkLine', () => import('../paper/link-line'), Nothing)
 const DrawerQuestion = loadedLater('DrawerQuestion', () => import('../drawer/drawer-question'), Nothing)

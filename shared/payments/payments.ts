@@ -23,8 +23,8 @@ export const queuedRefund = z.looseObject({
   ...ofOrder,
   refundId: z.string(),
   intentId: stripeCharge.shape.intentId,
-  /** Set once Stripe has accepted the refund. `funds`: it is waiting for money in the venue's Stripe balance. */
-  waitsFor: z.enum(['funds', 'stripe']).optional(),
+  /** Set once Stripe has the refund, which may wait for money in the venue's balance or for approval in the dashboard. */
+  waitsFor: z.enum(['funds', 'approval', 'stripe']).optional(),
   /** The till that recorded the refund, and so is the first to send it. */
   terminalId: id,
 })

@@ -31,7 +31,7 @@ export type StripePermission = z.infer<typeof stripePermission>
 
 /** Stripe's dashboard uses these English names. */
 export const permissionNames: Record<StripePermission, string> = {
-  account: 'Accounts (read)',
+  account: 'Accounts and Basic Business Contact Information (read)',
   'payment-intents': 'Payment Intents (write)',
   refunds: 'Charges and Refunds (write)',
   disputes: 'Disputes (read)',

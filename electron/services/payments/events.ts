@@ -15,6 +15,7 @@ const types = [
   'refund.updated',
   'refund.failed',
   'charge.dispute.created',
+  'charge.dispute.updated',
   'charge.dispute.closed',
 ] satisfies Stripe.Event.Type[]
 

@@ -13,6 +13,7 @@ import { followEvents } from './events'
 import { payableUntilMs, reviewLink } from './links'
 import { isRecovering, type PaymentParts } from './parts'
 import { completeRefund } from './reconcile'
+import { needsAction } from './refunds'
 
 const { paymentRequest, queuedRefund, refundBatch, era, config } = keyspace
 const minuteMs = 60_000
@@ -81,7 +82,7 @@ export function keepPayments(parts: PaymentParts): BackgroundJob {
 
   const refundTasks = (): Task[] =>
     [...keptOf(replica.state, queuedRefund)]
-      .filter(([, { waitsFor }]) => !waitsFor)
+      .filter(([, refund]) => needsAction(parts, refund))
       .map(([name, refund]) => ({
         name,
         terminalId: refund.terminalId,

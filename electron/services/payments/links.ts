@@ -13,7 +13,7 @@ import type { Actor } from '../../terminal/audit-log'
 import { reservationClockMs } from '../../terminal/trusted-date'
 import { addressOfOrder, letterParts, orderMailFor, readerOf, sendOrder } from '../mail'
 import { readOrder } from '../orders'
-import { listAll, unlessRejected, venueMarkOf } from '../stripe'
+import { listAll, unlessMissing, unlessRejected, venueMarkOf } from '../stripe'
 import { canBePaid } from './online-payment'
 import { automatic, findOrder, type PaymentParts } from './parts'
 import { reconcile, requireReady } from './reconcile'
@@ -101,21 +101,21 @@ export const reviewLink = (parts: PaymentParts, orderId: string): Promise<void> 
 const sessionsOf = async ({ stripe }: PaymentParts, { stripeId }: PaymentRequest) =>
   (await listAll(stripe.call, api =>
     api.checkout.sessions.list({ payment_link: stripeId, limit: 100 }),
-  ).catch(unlessRejected)) ?? []
+  ).catch(unlessMissing)) ?? []
 
-/** Makes further payments impossible. @returns the PaymentIntents of those that were made, oldest first */
+/** Stops further payments. @returns the PaymentIntents of those that were made, oldest first */
 async function close(parts: PaymentParts, request: PaymentRequest): Promise<string[]> {
   const { call } = parts.stripe
-  await call(api => api.paymentLinks.update(request.stripeId, { active: false })).catch(unlessRejected)
+  await call(api => api.paymentLinks.update(request.stripeId, { active: false })).catch(unlessMissing)
   const intentIds: string[] = []
   for (const listed of (await sessionsOf(parts, request)).reverse()) {
-    // Stripe refuses to expire a session that the customer has just completed.
+    // Stripe refuses to expire a session that the customer has just completed. If one stays open and is paid
+    // later, the payment is found among the events.
     const { status, payment_intent } =
       listed.status === 'open'
         ? ((await call(api => api.checkout.sessions.expire(listed.id)).catch(unlessRejected)) ??
           (await call(api => api.checkout.sessions.retrieve(listed.id))))
         : listed
-    if (status === 'open') throw new Refusal('STRIPE_FAILED', { why: 'busy' })
     if (status === 'complete' && typeof payment_intent === 'string') intentIds.push(payment_intent)
   }
   return intentIds
@@ -136,6 +136,8 @@ async function createLink(parts: PaymentParts, order: Order, requestId: string):
       {
         line_items: [{ quantity: 1, price_data: { currency, unit_amount: amount, product_data: product } }],
         payment_method_types: ['card'],
+        // Some accounts use this by default, and it rules out the options around it.
+        managed_payments: { enabled: false },
         payment_intent_data: { capture_method: 'manual', description: product.name, metadata },
         restrictions: { completed_sessions: { limit: 1 } },
         inactive_message: text.closed,

@@ -12,7 +12,7 @@ import type { Op } from '../../cluster/etcd/model'
 import { keyspace } from '../../data/keyspace'
 import { locksIn } from '../../data/replica'
 import { orderKey } from '../orders'
-import { isRejected, listAll, venueMarkOf } from '../stripe'
+import { listAll, unlessMissing, venueMarkOf } from '../stripe'
 import { raiseOnce, raising, withdrawing } from './alerts'
 import { finishOnlinePayment, type Intent, paymentFor, readIntent } from './online-payment'
 import { automatic, findOrder, idFor, isRecovering, type PaymentParts } from './parts'
@@ -31,14 +31,12 @@ import { hasFailed, makeDueAgain, recordRefund, sendRefund } from './refunds'
 export const reconcile = (parts: PaymentParts, intentId: string): Promise<void> =>
   parts.inTurn(intentId, async () => void (await compare(parts, await readIntent(parts, intentId), false)))
 
-/** Sends a queued refund, unless Stripe has it already or the payment must not be refunded again. */
+/** Sends a queued refund, unless Stripe has it already, its approval has lapsed, or the payment is frozen. */
 export const completeRefund = (parts: PaymentParts, queued: QueuedRefund): Promise<void> =>
   parts.inTurn(queued.intentId, async () => {
     const { orderId, refundId, intentId } = queued
     requireReady(parts, orderId)
-    const intent = await readIntent(parts, intentId).catch((error: unknown) => {
-      if (!isRejected(error)) throw error
-    })
+    const intent = await readIntent(parts, intentId).catch(unlessMissing)
     const found = intent && (await compare(parts, intent, true))
     const isSent = found?.refunds.some(
       ({ metadata }) => metadata?.order === orderId && metadata.refund === refundId,
@@ -46,8 +44,9 @@ export const completeRefund = (parts: PaymentParts, queued: QueuedRefund): Promi
     const order = await findOrder(parts, orderId)
     const isOwed = order && stripeRefundsOf(order).some(one => one.refundId === refundId && !one.isDue)
     if (isSent && isOwed) return
-    if (!isOwed || !found || found.frozen)
-      await makeDueAgain(parts, queued, found?.frozen?.why ?? 'resource_missing')
+    const obstacle = !isOwed || !found ? 'resource_missing' : found.frozen?.why
+    if (obstacle || queued.waitsFor === 'approval')
+      await makeDueAgain(parts, queued, obstacle ?? 'approval_required')
     else if (await parts.connection.get(keyspace.queuedRefund.key(orderId, refundId)))
       await sendRefund(parts, queued)
   })
@@ -82,7 +81,10 @@ async function compare(parts: PaymentParts, given: Intent, isRefunding: boolean)
   const hasRefunds = isRefunding || charge.amount_refunded > 0 || stripeRefundsOf(order).length > 0
   // A refund that is recorded on another order, and has failed, shows in none of these.
   const mayHaveRefunds = hasRefunds || payment.frozen !== undefined || order.rebooked !== undefined
-  return mayHaveRefunds || charge.disputed ? compareRefunds(parts, intent, order, payment) : undefined
+  const isShort = intent.amount_received < intent.amount
+  return mayHaveRefunds || charge.disputed || isShort
+    ? compareRefunds(parts, intent, order, payment)
+    : undefined
 }
 
 /** A reader's payment is recorded by its own till. If a supervisor confirmed it instead, it lacks its PaymentIntent. */
@@ -101,12 +103,12 @@ async function linkReaderPayment(parts: PaymentParts, intent: Intent, order: Ord
   return note(parts, order, facts, [])
 }
 
-const openDisputes: readonly Stripe.Dispute.Status[] = [
-  'needs_response',
-  'under_review',
-  'warning_needs_response',
-  'warning_under_review',
-]
+/** A state that Stripe adds later counts as open. A `prevented` dispute was either blocked or settled with a refund. */
+function outcomeOf({ status, payment_method_details: details }: Stripe.Dispute): 'won' | 'lost' | 'open' {
+  if (status === 'prevented') return details?.card?.case_type === 'block' ? 'won' : 'lost'
+  if (status === 'won' || status === 'warning_closed') return 'won'
+  return status === 'lost' ? 'lost' : 'open'
+}
 
 /** Records the refunds that the tills sent, and freezes the payment if money has left in any other way. */
 async function compareRefunds(parts: PaymentParts, intent: Intent, order: Order, payment: Payment) {
@@ -116,7 +118,9 @@ async function compareRefunds(parts: PaymentParts, intent: Intent, order: Order,
     ? await listAll(parts.stripe.call, api => api.disputes.list(of))
     : []
   const own: Stripe.Refund[] = []
-  const outside: Stripe.Refund[] = []
+  // If someone captures only a part in the dashboard, the rest goes back to the card without a refund.
+  const uncaptured = { amount: intent.amount - intent.amount_received, currency: intent.currency }
+  const outside = uncaptured.amount > 0 ? [uncaptured] : []
   for (const refund of refunds) {
     const recordedOn = await recordRefund(parts, intent.id, refund)
     if (hasFailed(refund)) continue
@@ -125,8 +129,8 @@ async function compareRefunds(parts: PaymentParts, intent: Intent, order: Order,
   }
   const minor = (all: readonly { amount: number; currency: string }[]) =>
     sum(all.map(one => fromStripeAmount(one).amountMinor))
-  const open = disputes.find(({ status }) => openDisputes.includes(status))
-  const lost = disputes.filter(({ status }) => status === 'lost')
+  const open = disputes.find(dispute => outcomeOf(dispute) === 'open')
+  const lost = disputes.filter(dispute => outcomeOf(dispute) === 'lost')
   const why = open || lost.length > 0 ? 'disputed' : outside.length > 0 ? 'refunded' : undefined
   const dueBy = open?.evidence_details.due_by
   const frozen: FrozenCharge | undefined = why && {

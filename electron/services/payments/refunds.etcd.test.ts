@@ -104,6 +104,20 @@ describe('a refund', () => {
     expect([await queue(), sent()]).toEqual([[], ['4000 succeeded']])
   })
 
+  it.each([
+    ['is sent once it is approved', true, 0],
+    ['is due again if it is never approved', false, 1],
+  ])('%s in the dashboard', async (_, isApproved, due) => {
+    const { till, orderId } = await sold()
+    const approve = shop.stripe.fail(/POST .*refunds$/, 'needs-approval')
+    await refund(till, orderId, 0)
+    await expect.poll(queue).toMatchObject([{ waitsFor: 'approval' }])
+    if (isApproved) approve()
+    shop.pass(16 * dayMs)
+    await poll(till)
+    expect([await queue(), sent().length, (await dueOf(orderId)).length]).toEqual([[], 1 - due, due])
+  })
+
   it('shows that it is waiting for funds', async () => {
     const { till, orderId } = await sold()
     shop.stripe.holdRefunds(true)
@@ -173,11 +187,23 @@ describe('money that leaves without a till', () => {
     await till.payments.dismiss(till.seller, { intentId, kind: 'disputed' })
     await poll(await shop.start('T02'))
     expect(await alerts()).toMatchObject([{ dismissed: { by: till.seller.username } }])
+    shop.stripe.appealDispute(intentId)
+    await poll(till)
+    await refusedWith('CANNOT_REFUND_CARD', refund(till, orderId, 0, { method: 'cash' }))
     shop.stripe.closeDispute(intentId, 'won')
     await poll(till)
     await refund(till, orderId, 0)
     await expect.poll(sent).toEqual(['4000 succeeded'])
     expect(await alerts()).toEqual([])
+  })
+
+  it('is shown to a manager if only a part was captured in the dashboard', async () => {
+    const till = await shop.start()
+    const { orderId } = await shop.reserve(till, 0)
+    const intentId = await shop.pay(await shop.emailLink(till, orderId))
+    await till.stripe.call(api => api.paymentIntents.capture(intentId, { amount_to_capture: 10_00 }))
+    await till.payments.check({ orderId })
+    expect(await alerts()).toMatchObject([{ kind: 'refunded', amountMinor: 30_00 }])
   })
 
   it('is found after more than 30 days without a till, when its events are gone', async () => {

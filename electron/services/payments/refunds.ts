@@ -6,6 +6,8 @@ import type { QueuedRefund } from '#shared/payments/payments'
 import { toStripeAmount } from '#shared/stripe/stripe'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
+import { instantOf } from '../../platform/clock'
+import { surelyPassedMs } from '../../terminal/trusted-date'
 import { isRejected, venueMarkOf } from '../stripe'
 import { raising } from './alerts'
 import { automatic, findOrder, idFor, type PaymentParts } from './parts'
@@ -40,16 +42,31 @@ export async function recordRefund(
     await (await parts.steps())
       .refundedByStripe(automatic(parts), { orderId, operationId: idFor(refund.id), refundId })
       .catch(unlessDoneAlready)
-  const kv = await parts.connection.get(queuedRefund.key(orderId, refundId))
-  if (!kv) return order
   const waitsFor = refund.pending_reason === 'insufficient_funds' ? 'funds' : 'stripe'
-  const write =
-    refund.status === 'succeeded'
-      ? remove(kv.key)
-      : put(kv.key, queuedRefund.encode({ ...queuedRefund.edit(kv), waitsFor }))
-  await parts.connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success: [write] })
+  await updateQueue(parts, { orderId, refundId }, refund.status === 'succeeded' ? undefined : { waitsFor })
   return order
 }
+
+/** Changes a refund's entry in the queue if it is still there. Without a `change`, the entry is removed. */
+async function updateQueue(
+  { connection }: PaymentParts,
+  { orderId, refundId }: Pick<QueuedRefund, 'orderId' | 'refundId'>,
+  change: { waitsFor: QueuedRefund['waitsFor']; at?: string } | undefined,
+): Promise<void> {
+  const kv = await connection.get(queuedRefund.key(orderId, refundId))
+  if (!kv) return
+  const write = change
+    ? put(kv.key, queuedRefund.encode({ ...queuedRefund.edit(kv), ...change }))
+    : remove(kv.key)
+  await connection.txn({ compare: [unchanged(kv.key, kv.modRevision)], success: [write] })
+}
+
+/** Stripe carries a refund out by itself if it is approved within 14 days. */
+const approvalLapsesMs = 15 * 86_400_000
+
+/** Whether a till has to act on a queued refund. Stripe's events report what becomes of the others. */
+export const needsAction = (parts: PaymentParts, { waitsFor, at }: QueuedRefund): boolean =>
+  waitsFor === 'approval' ? surelyPassedMs(parts) > Date.parse(at) + approvalLapsesMs : !waitsFor
 
 /**
  * Sends a refund that Stripe does not have yet. Its idempotency key never changes, so two tills that send it at once make
@@ -71,7 +88,9 @@ export async function sendRefund(parts: PaymentParts, queued: QueuedRefund): Pro
     )
   } catch (error) {
     if (!isRejected(error)) throw error
-    await makeDueAgain(parts, queued, error.data.code ?? error.data.message)
+    const { code, message } = error.data
+    if (code !== 'approval_required') await makeDueAgain(parts, queued, code ?? message)
+    else await updateQueue(parts, queued, { waitsFor: 'approval', at: instantOf(parts.clock) })
   }
 }
 

@@ -44,17 +44,22 @@ function troubleOf({ statusCode, rawType, code }: Stripe.errors.StripeError): St
   if (statusCode === undefined) return 'unreachable'
   if (statusCode === 401) return 'key-revoked'
   if (statusCode === 403) return 'lacks-permission'
-  if (statusCode === 429 || code === 'idempotency_key_in_use') return 'busy'
-  return statusCode >= 500 || rawType === 'idempotency_error' ? 'failing' : 'rejected'
+  if (statusCode === 429 || statusCode === 409 || code === 'rate_limit') return 'busy'
+  return statusCode >= 500 || statusCode === 424 || rawType === 'idempotency_error' ? 'failing' : 'rejected'
 }
 
-/** Whether Stripe understood the request and certainly did not carry it out. */
+/** Whether Stripe understood the request and did not carry it out. */
 export const isRejected = (error: unknown): error is Refusal<'STRIPE_FAILED'> =>
   isRefusal(error, 'STRIPE_FAILED') && error.data.why === 'rejected'
 
 /** For `catch`: turns a rejection into undefined, and rethrows everything else. */
 export function unlessRejected(error: unknown): undefined {
   if (!isRejected(error)) throw error
+}
+
+/** For `catch`: turns the answer that an object does not exist into undefined, and rethrows everything else. */
+export function unlessMissing(error: unknown): undefined {
+  if (!isRejected(error) || error.data.code !== 'resource_missing') throw error
 }
 
 /** Every page of a list. */

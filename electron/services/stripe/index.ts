@@ -6,7 +6,7 @@ import { type KeyOptions, keepKey } from './key'
 import { createSetup } from './setup'
 
 export type { StripeAccount } from './account'
-export { isRejected, listAll, openClient, type StripeCall, unlessRejected } from './client'
+export { isRejected, listAll, openClient, type StripeCall, unlessMissing, unlessRejected } from './client'
 export { missingPermissions } from './permissions'
 export { changeStatus, keyHolders, stripeModeOf, venueMarkOf } from './status'
 

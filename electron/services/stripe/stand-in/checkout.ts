@@ -132,7 +132,7 @@ export const checkoutRoutes = [
     'POST /v1/payment_links',
     {
       ...offerFields.shape,
-      managed_payments: unmanaged.exactOptional(),
+      managed_payments: unmanaged,
       payment_method_types: onlyCards,
       inactive_message: text(500).exactOptional(),
       restrictions: z

@@ -50,6 +50,7 @@ const createLink = (more: Partial<Stripe.PaymentLinkCreateParams> = {}) =>
   stripe.paymentLinks.create({
     line_items: lines(),
     payment_method_types: ['card'],
+    managed_payments: { enabled: false },
     restrictions: { completed_sessions: { limit: 1 } },
     payment_intent_data: { capture_method: 'manual', metadata: { order: 'A' } },
     ...more,

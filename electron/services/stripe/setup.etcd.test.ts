@@ -28,7 +28,7 @@ describe('the Stripe key', () => {
   it('is stored in one file on its till, and nowhere in the cluster', async () => {
     const till = await shop.start()
     await shop.sell(till, 0)
-    expect(await till.stripeSetup.setup()).toMatchObject({
+    expect(await till.stripeSetup.setup({})).toMatchObject({
       mode: 'live',
       keptBy: 'file',
       keyAt: [{ terminalId: 'T01' }],
@@ -55,7 +55,7 @@ describe('the Stripe key', () => {
         lacks: [name],
       })
     expect([shop.stripe.intents(), shop.stripe.links(), shop.stripe.readers()].flat()).toEqual([])
-    expect((await till.stripeSetup.setup()).mode).toBeUndefined()
+    expect((await till.stripeSetup.setup({})).mode).toBeUndefined()
   })
 
   it('is refused if it is revoked or belongs to another account, and the stored key keeps working', async () => {

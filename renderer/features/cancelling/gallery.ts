@@ -2,7 +2,7 @@ import type { ConcernedParty } from '#shared/cancelling/contract'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { refused } from '../../gallery/troubles'
-import { noPayments } from '../payments/examples'
+import { noPayments, unfundedRefund } from '../payments/examples'
 
 const names = ['Maeve Brennan', 'Tomás Costa', 'Tomás Costa', 'Jon Eklund', 'Ruth Tansey', undefined]
 const at = '2026-03-12T10:00:00.000Z'
@@ -141,7 +141,7 @@ export const states: Record<string, GalleryState> = {
       'payments.state': {
         ...noPayments,
         batches: [{ eventId: 'salt', done: 112, total: 340 }],
-        refunds: [{ orderId: 'order-1', amountMinor: 58_00, waitsFor: 'funds' }],
+        refunds: [unfundedRefund],
       },
     },
     shows: ({ cancellingText }) => cancellingText.stripe.progress(112, 340),

@@ -2,7 +2,7 @@ import { Refusal } from '#shared/contract/refusals'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
-import { noPayments } from '../payments/examples'
+import { noPayments, unfundedRefund } from '../payments/examples'
 
 /** The recorded order of three seats, before it was paid. */
 function unpaid({ answers }: Recording) {
@@ -120,7 +120,7 @@ export const states: Record<string, GalleryState> = {
       'payments.state': {
         ...noPayments,
         mode: 'simulation',
-        refunds: [{ refundId: 'second.1', waitsFor: 'funds' }],
+        refunds: [unfundedRefund],
       },
     },
     keys: ['Alt+b'],

@@ -39,8 +39,11 @@ test(
     await expect(page.getByText('Sold', { exact: true }).first()).toBeVisible()
     await expect(link).toBeHidden()
 
+    await page
+      .getByRole('checkbox', { name: /^Select / })
+      .first()
+      .check()
     await orders.choose(/^Refund/)
-    await page.keyboard.press('0')
     await orders.confirm.click()
     await expect(orders.timeline).toContainText('Refunded')
     await expect(orders.acts).toContainText(/€76.00.+card/i)

@@ -196,6 +196,12 @@ test('a manager creates next season’s package and runs renewals, and a cashier
   const subscribers = page.getByRole('table', { name: 'Subscribers' })
   await expect(subscribers).toContainText(/Cotter, Maura.*Not paid yet/)
 
+  const links = page.getByRole('region', { name: 'Payment links' })
+  await links.getByRole('button', { name: 'Email payment links' }).click()
+  await links.getByRole('button', { name: 'Send links' }).click()
+  await expect(links).toContainText('Links sent: 1 of 1.')
+  await expect(links.getByRole('button', { name: 'Email payment links' })).toBeDisabled()
+
   await subscribers.getByRole('link', { name: 'Cotter, Maura' }).click()
   await expect(page.getByRole('button', { name: /^Take payment/ })).toBeVisible()
   for (const key of ['Alt+p', '1', 'Enter']) await page.keyboard.press(key)

@@ -2,10 +2,8 @@ import { useEffect, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { OrderView } from '#shared/orders/find-orders'
 import type { PaymentAlert } from '#shared/payments/payments'
-import { mayCall } from '#shared/users/roles'
 import { followFeed } from '../../stores/follow-feed'
 import { usePayments } from '../../stores/payments'
-import { useUser } from '../../stores/session'
 import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Banner, Callout } from '../../ui/banner'
@@ -38,15 +36,11 @@ export function AlertStrip() {
   )
 }
 
-/** The alerts of one order, or all of them, each with what to do. Only managers see them. */
-export function Alerts({ orderId }: { orderId?: string }) {
-  const alerts = usePayments(mayCall('manager', useUser()?.role))?.alerts ?? []
-  return alerts
-    .filter(alert => !orderId || alert.orderId === orderId)
-    .map(alert => <Alert key={alert.intentId + alert.kind} alert={alert} isOnOrder={orderId !== undefined} />)
-}
+/** All the alerts, each with what to do. */
+export const Alerts = () =>
+  usePayments()?.alerts.map(alert => <Alert key={alert.intentId + alert.kind} alert={alert} />)
 
-function Alert({ alert, isOnOrder }: { alert: PaymentAlert; isOnOrder: boolean }) {
+function Alert({ alert }: { alert: PaymentAlert }) {
   const { intentId, kind, orderId, number, respondBy, reason } = alert
   const timeZone = useTimeZone()
   const dismiss = useAction(async () => void (await terminal.payments.dismiss({ intentId, kind })))
@@ -59,7 +53,7 @@ function Alert({ alert, isOnOrder }: { alert: PaymentAlert; isOnOrder: boolean }
         {[text.payment(intentId), reason && text.reason(reason)].filter(Boolean).join(' · ')}
       </p>
       <p className="mt-1.5 flex items-center gap-3">
-        {number && !isOnOrder && (
+        {number && (
           <Link href={orderPath(orderId)} className="text-accent text-label underline">
             {text.openOrder}
           </Link>

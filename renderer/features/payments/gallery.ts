@@ -35,7 +35,7 @@ const reservation = (mode?: PaymentsState['mode']) => ({
     Object.assign(answers, paymentsWith(mode ? { mode, links } : {}))
   },
 })
-const refusing = (refusal: Refusal) => ({ answers: { 'payments.emailLink': refusal }, keys: ['Control+y'] })
+const refusing = (refusal: Refusal) => ({ answers: { 'payments.emailLink': refusal }, keys: ['Ctrl+y'] })
 
 export const states: Record<string, GalleryState> = {
   'payment-link/full': {

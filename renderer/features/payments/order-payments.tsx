@@ -5,13 +5,13 @@ import { allows } from '#shared/orders/steps'
 import { usePayments } from '../../stores/payments'
 import { terminal } from '../../transport'
 import { Callout } from '../../ui/banner'
+import { KeysWait } from '../../ui/next-screen'
 import { stripeText } from '../../ui/text/later'
-import { Alerts } from './alerts'
 import { PaymentLink } from './payment-link'
 
 const text = stripeText.link
 
-/** Stripe's part of an order's page: alerts, an online payment in progress, and the payment link. */
+/** Stripe's part of an order's page: an online payment in progress, and the payment link. */
 export function OrderPayments({ order }: { order: Order }) {
   const { orderId } = order
   const payments = usePayments()
@@ -22,13 +22,12 @@ export function OrderPayments({ order }: { order: Order }) {
   }, [orderId, hasLink])
   return (
     <>
-      <Alerts orderId={orderId} />
       {openCard(order)?.stripe && (
         <Callout tone="info" title={text.paying}>
           {text.payingNext}
         </Callout>
       )}
-      {allows(order, 'sale') && <PaymentLink orderId={orderId} />}
+      {allows(order, 'sale') && (payments ? <PaymentLink orderId={orderId} /> : <KeysWait />)}
     </>
   )
 }

@@ -7,6 +7,7 @@ import { useTimeZone } from '../../stores/terminal'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Tag } from '../../ui/chip'
+import type { Chord } from '../../ui/chord'
 import { classes } from '../../ui/classes'
 import { CopyButton } from '../../ui/copy-button'
 import { dayAndTime, venueNow } from '../../ui/dates'
@@ -18,7 +19,6 @@ import { stripeText } from '../../ui/text/later'
 import { useOwnKeys } from '../../ui/use-own-keys'
 
 const text = stripeText.link
-const keys = 'Ctrl+Y'
 /** Long enough to learn that an address is needed. A slow response from Stripe must not hold up the next sale. */
 const keysWaitMs = 1_000
 const doublePressMs = 3_000
@@ -26,6 +26,8 @@ const doublePressMs = 3_000
 interface PaymentLinkProps {
   /** A reserved or invoiced order. */
   orderId: string
+  /** For a page that keeps the focus in a text field, where the usual shortcut means redo. */
+  keys?: Chord
   className?: string
   /** Reports a failure that arrives after the component has gone. */
   onLateFailure?(failure: unknown): void
@@ -35,7 +37,7 @@ interface PaymentLinkProps {
 export const PaymentLink = (props: PaymentLinkProps) =>
   usePayments()?.mode && <Offered key={props.orderId} {...props} />
 
-function Offered({ orderId, className, onLateFailure }: PaymentLinkProps) {
+function Offered({ orderId, keys = 'Ctrl+Y', className, onLateFailure }: PaymentLinkProps) {
   const payments = usePayments()
   const mail = useOrderMail(orderId)
   const timeZone = useTimeZone()

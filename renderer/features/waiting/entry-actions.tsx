@@ -110,7 +110,7 @@ export function EntryActions(props: {
             {act('Delete', text.acts.remove, () => waiting.remove(step()), text.askRemove(name))}
           </>
         )}
-        {orderId && offer && <PaymentLink orderId={orderId} />}
+        {orderId && offer && <PaymentLink orderId={orderId} keys="Alt+L" />}
       </div>
     </Card>
   )

@@ -82,7 +82,7 @@ export const stripeText: Catalogue['stripeText'] = {
         next: 'Die Erstattung ist wieder offen. Nehmen Sie Kontakt auf und zahlen Sie auf andere Weise aus.',
       },
       'no-order': {
-        what: amount => `Stripe hat ${amount} abgebucht, die in keinem Auftrag stehen.`,
+        what: amount => `Eine Kartenzahlung über ${amount} steht in keinem Auftrag.`,
         next: 'Suchen Sie die Zahlung im Dashboard von Stripe und erstatten Sie sie dort, sofern dafür keine Tickets ausgegeben wurden.',
       },
       'not-received': {

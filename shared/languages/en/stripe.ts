@@ -80,7 +80,7 @@ export const stripeText = {
         next: 'The refund is due again. Contact the customer and pay it in another way.',
       },
       'no-order': {
-        what: (amount: string) => `Stripe took ${amount} that no order records.`,
+        what: (amount: string) => `A card payment of ${amount} is not recorded on any order.`,
         next: 'Find the payment in Stripe’s dashboard, and refund it there unless the customer has received tickets for it.',
       },
       'not-received': {

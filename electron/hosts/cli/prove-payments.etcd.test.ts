@@ -4,11 +4,13 @@ import { join } from 'node:path'
 import { afterAll, describe, it, type TestContext } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { CheckResult, PaymentTestProgress } from '#shared/stripe/payment-test'
+import { testPayments } from '../../application/startup/payment-test'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { keyspace } from '../../data/keyspace'
 import { startStandIn } from '../../services/stripe/stand-in'
 import { startApp } from '../../tools/testing/app'
 import { documentedKeys } from '../../tools/testing/cli'
+import { quietLog } from '../../tools/testing/log'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 import { provePaymentsCommand } from './prove-payments'
 import { runCli } from './run'
@@ -156,6 +158,19 @@ describe.concurrent('a whole run', { timeout: 90_000 }, () => {
     ).toEqual(['complete', 'expired'])
     expect(stripe.intents().at(-1)?.status).toBe('canceled')
     expect(stripe.readers()).toEqual([])
+  })
+
+  it('can be stopped in the middle of the simulation', async ({ expect }) => {
+    const stop = new AbortController()
+    const onProgress = () => stop.abort()
+    const test = await testPayments({
+      key: undefined,
+      signal: stop.signal,
+      onProgress,
+      version: '0',
+      log: quietLog,
+    })
+    expect([test.is, test.checks.at(-1)?.name, notOk(test.checks)]).toEqual(['stopped', 'clean-up', []])
   })
 
   it('gives up on links that nobody pays', async context => {

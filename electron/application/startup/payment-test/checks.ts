@@ -121,6 +121,7 @@ export async function runChecks(till: TrainingServices, options: CheckOptions): 
       }
     } finally {
       await cardTerminal.abort({ taskId: task.paymentId })
+      await Promise.allSettled([charging])
     }
     const outcome = await charging
     if (outcome.is === 'unknown') throw new Refusal('STRIPE_FAILED', { why: 'unreachable' })

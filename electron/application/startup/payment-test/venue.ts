@@ -68,8 +68,16 @@ export async function startVenue(
     { key: region.key(), value: region.encode(usualRegion(country)) },
   ]
   const { terminal } = await startCopy({ dataDir, version, log, clock, signal }, entries, running)
-  const till = await startCapabilities(withoutPaymentsJob, 'training', { ...terminal, stripeAt, secrets })
+  // The till must keep working after the test has been stopped, so that it can clean up.
+  const closing = new AbortController()
+  const till = await startCapabilities(withoutPaymentsJob, 'training', {
+    ...terminal,
+    stripeAt,
+    secrets,
+    signal: closing.signal,
+  })
   running.add(till.paymentsJob)
+  running.atEnd(() => closing.abort())
 
   const { name } = tester
   const blank = { taxNumber: '', bankAccount: '', paperNote: '', accent: '', businessDayStartsAt: '00:00' }

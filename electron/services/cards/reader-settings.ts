@@ -46,7 +46,10 @@ export function createReaderSettings(
     setReader: onceSwitchedOn(
       settings,
       async (by, { operationId, reader, printsAtTill }) => {
-        const stripeReader = { ...(await chosen(reader)), printsAtTill }
+        const found = await chosen(reader)
+        // A kiosk takes no money with a simulated reader, so a real venue must never have one.
+        const isSimulated = found.isSimulated && stripeModeOf(replica.state) !== 'live'
+        const stripeReader = { ...found, isSimulated, printsAtTill }
         await editTill(options, by, { operationId, terminalId }, till => ({
           value: { ...till, cardDevice: 'manual', cardTerminal: undefined, stripeReader },
           action: 'card-device-set',

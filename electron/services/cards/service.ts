@@ -8,7 +8,7 @@ import type { ProcedureName, Service } from '#shared/contract/service'
 import { openCard } from '#shared/orders/order-rules'
 import { hasReceiptPrinter } from '#shared/paper/till-printers'
 import type { AuditRecord } from '../../data/keyspace'
-import { Feed, venueCurrency } from '../../data/replica'
+import { Feed, venueCurrency, venueOf } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { hostOf } from '../../terminal/hosted'
 import { editTill } from '../../terminal/till-record'
@@ -115,7 +115,9 @@ export async function createCardTerminal(options: CardTerminalOptions): Promise<
       return terminal?.protocol === 'zvt' ? driverOf(terminal) : undefined
     },
     onReceipt(lines) {
-      if (!reader() || (reader()?.printsAtTill && hasReceiptPrinter(till()))) receipts.add(lines)
+      if (!reader()) receipts.add(lines)
+      else if (reader()?.printsAtTill && hasReceiptPrinter(till()))
+        receipts.add([venueOf(replica.state)?.name ?? '', venueToday(replica.state, clock), ...lines])
     },
     onDone(entry) {
       const { task, order } = entry

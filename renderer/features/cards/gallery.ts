@@ -24,7 +24,50 @@ const desk = (value: object) => ({
   'cardTerminal.desk': { kind: 'snapshot', epoch: 'gallery', revision: 1, value: { ...idle, ...value } },
 })
 
+function withReader(recording: Recording) {
+  driven(recording)
+  Object.assign(recording.answers['system.welcome'], { cardDevice: 'reader' })
+}
+
+const atReader = { ...counter, change: withReader, keys: ['F9'] }
+const reader = { readerId: 'tmr_1', label: 'Box office 1', isSimulated: false, printsAtTill: true }
+const readerSettings = { path: '/manage/settings/till', change: withReader }
+
 export const states: Record<string, GalleryState> = {
+  'card-terminal/reader': {
+    ...atReader,
+    answers: {
+      ...desk({ running: { taskId: 'card', status: 'present-card' }, isSimulated: true }),
+      'cardTerminal.charge': unanswered,
+    },
+    shows: ({ cardTerminalText }) => cardTerminalText.reader.simulatedWhy,
+  },
+  'card-terminal/reader-unreachable': {
+    ...atReader,
+    answers: { ...desk({}), 'cardTerminal.charge': { ...notDone('stripe'), stripe: { why: 'unreachable' } } },
+    shows: ({ cardTerminalText }) => cardTerminalText.reader.byHand,
+  },
+  'card-terminal/reader-undecided': {
+    ...atReader,
+    answers: { ...desk({ undecided: 'card' }), 'cardTerminal.charge': { is: 'unknown' } },
+    shows: ({ cardTerminalText }) => cardTerminalText.reader.undecidedWhy,
+  },
+  'card-terminal/reader-settings': {
+    ...readerSettings,
+    answers: { ...desk({}), 'cardTerminal.settings': {}, 'cardTerminal.readers': { readers: [reader] } },
+    shows: ({ cardTerminalText }) => cardTerminalText.reader.codeHint,
+  },
+  'card-terminal/interac': {
+    path: '/orders/:order',
+    change(recording) {
+      withReader(recording)
+      const stripe = { intentId: 'pi_1', isInterac: true }
+      for (const payment of recording.answers['orders.view'].value.order.payments)
+        Object.assign(payment, { method: 'card', status: 'refund-due', stripe })
+    },
+    answers: desk({}),
+    shows: ({ cardTerminalText }) => cardTerminalText.reader.refund,
+  },
   'card-terminal/full': {
     ...counter,
     change: driven,

@@ -54,7 +54,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   window: 'Kiosk, Selbstbedienung, Automat',
   ticketKeys: 'gestohlen, verloren, QR-Code',
   printer: 'drucken, Bondrucker, Belegdrucker, Rolle',
-  cardDevice: 'Kartenterminal, Kartenleser, EC-Gerät, ZVT',
+  cardDevice: 'Kartenterminal, Kartenleser, EC-Gerät, ZVT, Stripe-Lesegerät',
   summaries: 'Excel, Arbeitsmappe, automatischer Export',
   mailServer: 'E-Mail, SMTP, IMAP, Gmail, Microsoft 365',
   mailLinks: 'URL, Domain, abbestellen',

@@ -55,7 +55,7 @@ export const otherWordsText = {
   window: 'kiosk, self-service, ticket machine',
   ticketKeys: 'stolen, lost, QR code',
   printer: 'printing, receipt, thermal, roll',
-  cardDevice: 'card terminal, card reader, card machine, PDQ, ZVT',
+  cardDevice: 'card terminal, card reader, card machine, PDQ, ZVT, Stripe reader',
   summaries: 'Excel, workbook, automatic export',
   mailServer: 'email, e-mail, mail, SMTP, IMAP, Gmail, Microsoft 365',
   mailLinks: 'URL, domain, unsubscribe',

@@ -4,7 +4,7 @@ import { coded } from '#shared/languages/coded'
 import { placeNow } from '#shared/moves/moved-tickets'
 import { withEntries, withTicketIds } from '#shared/orders/entries/index'
 import type { Order, Place, TicketLine } from '#shared/orders/order'
-import { isSamePlace, keptLines, withLinesInstead } from '#shared/orders/order-rules'
+import { isSamePlace, keptLines, openCard, withLinesInstead } from '#shared/orders/order-rules'
 import { doorIdOf, inPairs, succeeding } from '#shared/orders/ticket-id'
 import { sum } from '#shared/orders/worth'
 import { besideCards } from '#shared/seasons/card'
@@ -78,7 +78,10 @@ export function exchangePlan(
     }
     if (differenceMinor > 0) {
       const money = { status: 'captured' as const, receipt: numbers.receipt(), at: numbers.at }
-      next.payments = [...withoutAsked(order, payments), ...paymentsOf(payments, operationId, money)]
+      const paid = paymentsOf(payments, operationId, money).map(payment =>
+        payment.stripe ? { ...payment, askedAt: openCard(order)?.askedAt } : payment,
+      )
+      next.payments = [...withoutAsked(order, payments), ...paid]
     }
     const backMinor = -differenceMinor
     const back =

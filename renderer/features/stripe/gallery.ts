@@ -59,9 +59,9 @@ export const states: Record<string, GalleryState> = {
   'stripe/failing': {
     path,
     answers: {
-      'stripe.connect': new Refusal('STRIPE_KEY_REFUSED', { why: 'lacks', lacks: ['terminal', 'events'] }),
+      'stripe.connect': new Refusal('STRIPE_KEY_REFUSED', { why: 'needs-live' }),
     },
     submits: { field: 'key', text: 'key' },
-    shows: () => 'Terminal (write), Events (read)',
+    shows: ({ refusalText }) => refusalText.STRIPE_KEY_REFUSED({ why: 'needs-live' }).what,
   },
 }

@@ -91,7 +91,7 @@ function Progress({ test }: { test: PaymentTestProgress }) {
             {text.checks[name]}
             <Tag tone={tones[status]}>{text.status[status]}</Tag>
             {differences.map(({ what, expected, found }) => (
-              <p key={what} className="col-span-2 select-text text-ink-soft text-meta">
+              <p key={what} className="col-span-2 select-text font-mono text-ink-soft text-meta">
                 {text.difference(what, expected, found)}
               </p>
             ))}
@@ -107,7 +107,7 @@ function Progress({ test }: { test: PaymentTestProgress }) {
             href={'ticketcd' in window ? undefined : url}
             target="_blank"
             rel="noreferrer"
-            className="min-w-0 select-text break-all [&[href]]:text-accent [&[href]]:underline"
+            className="min-w-0 select-text break-all font-mono [&[href]]:text-accent [&[href]]:underline"
           >
             {url}
           </a>

@@ -68,6 +68,7 @@ export function stripeReaderDriver({ call, readerId, closing, patience }: Stripe
     const { status, action } = await readReader(...stops)
     if (!status) return notDone('reader-unknown')
     if (status === 'offline') return notDone('reader-offline')
+    if (action?.status === 'in_progress' && action.refund_payment) return notDone('busy')
     const other = action?.status === 'in_progress' && action.process_payment_intent?.payment_intent
     const intent = other && (await ask(api => api.paymentIntents.retrieve(String(other)), ...stops))
     return intent && intent.status !== 'canceled' ? notDone('busy') : undefined
@@ -92,7 +93,9 @@ export function stripeReaderDriver({ call, readerId, closing, patience }: Stripe
         ({ metadata, status }) =>
           metadata?.refund === task.metadata?.refund && status !== 'failed' && status !== 'canceled',
       )
-      return made ? refunded(task, made, listener) : failure
+      if (made) return refunded(task, made, listener)
+      // A reader that has lost its connection may still report the refund later.
+      return failure.why === 'no-bank' || failure.why === 'reader-offline' ? { is: 'unknown' } : failure
     },
   })
 

@@ -41,9 +41,8 @@ export async function presentTestCard(call: StripeCall, readerId: string, isGood
   const { action } = (await call(api => api.terminal.readers.retrieve(readerId))) as Stripe.Terminal.Reader
   const number = isGood ? '4242424242424242' : '4000000000000002'
   const expiry = { exp_month: 12, exp_year: new Date().getFullYear() + 1 }
-  const card =
-    'moto' in (action?.process_payment_intent?.process_config ?? {})
-      ? { type: 'card' as const, card: { number, cvc: '123', ...expiry } }
-      : { card_present: { number } }
+  const card = Reflect.get(action?.process_payment_intent?.process_config ?? {}, 'moto')
+    ? { type: 'card' as const, card: { number, cvc: '123', ...expiry } }
+    : { card_present: { number } }
   await call(api => api.testHelpers.terminal.readers.presentPaymentMethod(readerId, card))
 }

@@ -166,3 +166,18 @@ it('refunds an Interac card only once', async () => {
   expect(await begin(back).outcome).toMatchObject({ is: 'done' })
   expect(stripe.refunds()).toMatchObject([{ amount: 400, metadata: back.metadata }])
 })
+
+it('does not call an Interac refund undone, or let it be interrupted, while the reader may still make it', async () => {
+  await presenting('interac')
+  const back: Task = {
+    ...sale,
+    does: 'give-back',
+    intentId: stripe.intents()[0]?.id ?? '',
+    metadata: { refund: 'r1' },
+  }
+  const { shows, outcome } = begin(back)
+  await shows()
+  expect(await begin().outcome).toMatchObject({ why: 'busy' })
+  stripe.setReader(readerId, 'offline')
+  expect(await outcome).toEqual({ is: 'unknown' })
+})

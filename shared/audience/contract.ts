@@ -119,7 +119,7 @@ const order = z.object({
   /** The part of the refund that the counter issued as gift cards. */
   newGiftMinor: z.number().optional(),
   /** The refunds still due, grouped by how they will be paid. */
-  dueBack: z.array(z.object({ way: z.enum(['counter', 'bank', 'shop']), amountMinor: z.number() })),
+  dueBack: z.array(z.object({ way: z.enum(['counter', 'card', 'bank', 'shop']), amountMinor: z.number() })),
   mayCancel: z.boolean(),
 })
 export type CustomerOrder = z.infer<typeof order>

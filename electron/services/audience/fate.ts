@@ -2,12 +2,14 @@ import type { CustomerOrder, CustomerPerformance } from '#shared/audience/contra
 import { paysOtherDate } from '#shared/cancelling/called-off'
 import { mayGiveUp } from '#shared/cancelling/postponed'
 import { donatedMinor } from '#shared/codes/goods'
+import { amountOf } from '#shared/drawers/figures'
 import { isListed } from '#shared/events/event'
 import { movesOf } from '#shared/moves/moved-tickets'
 import { depositedMinor, runsOutAt } from '#shared/orders/deposits'
 import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { dueBackMinor, keptLines, returnedMinor } from '#shared/orders/order-rules'
+import { stripeRefundsOf } from '#shared/orders/stripe-refunds'
 import { placeIn } from '../../data/replica'
 import { shopToPay } from '../../terminal/shops'
 import type { Uses } from '../../terminal/uses'
@@ -41,9 +43,14 @@ function dueBackOf({ replica }: Uses<'replica'>, order: Order): CustomerOrder['d
     payments: [],
     refunds: order.refunds.filter(refund => refund.method === 'cash'),
   })
+  const toCard = stripeRefundsOf(order).filter(({ isDue }) => isDue)
+  const cardMinor = amountOf(toCard.filter(({ isInterac }) => !isInterac))
+  const counterMinor = cashMinor + amountOf(toCard) - cardMinor
+  const restMinor = dueBackMinor(order) - counterMinor - cardMinor
   const parts: CustomerOrder['dueBack'] = [
-    { way: 'counter', amountMinor: cashMinor },
-    { way: shopToPay(replica.state, order) ? 'shop' : 'bank', amountMinor: dueBackMinor(order) - cashMinor },
+    { way: 'counter', amountMinor: counterMinor },
+    { way: 'card', amountMinor: cardMinor },
+    { way: shopToPay(replica.state, order) ? 'shop' : 'bank', amountMinor: restMinor },
   ]
   return parts.filter(({ amountMinor }) => amountMinor > 0)
 }

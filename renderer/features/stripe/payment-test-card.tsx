@@ -45,7 +45,6 @@ export function PaymentTestCard({ setup }: { setup: StripeSetup }) {
             type="password"
             autoComplete="off"
             maxLength={300}
-            placeholder="rk_test_…"
             value={key}
             onValue={setKey}
             hint={text.keyHint}

@@ -142,6 +142,7 @@ export const guestText: Catalogue['guestText'] = {
       'Wenn Sie nicht kommen können, bekommen Sie Ihr Geld bis zum Einlass dort zurück, wo Sie bezahlt haben.',
     due: amount => `Sie bekommen ${amount} zurück.`,
     dueBy: {
+      card: 'Wir erstatten den Betrag auf die Karte, mit der Sie bezahlt haben.',
       counter: 'Holen Sie das Geld mit der Auftragsnummer an der Kasse ab.',
       bank: 'Nennen Sie der Kasse die Auftragsnummer; dann geht das Geld auf Ihre Karte oder Ihr Konto zurück.',
       shop: 'Der Shop, bei dem Sie bezahlt haben, erstattet das Geld. Bleibt es aus, fragen Sie an der Kasse.',

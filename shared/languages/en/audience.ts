@@ -145,6 +145,7 @@ export const guestText = {
     mayGiveUp: 'If you cannot attend, ask for a refund from wherever you paid, before the doors open.',
     due: (amount: string) => `You are due a refund of ${amount}.`,
     dueBy: {
+      card: 'We will refund it to the card that you paid with.',
       counter: 'Bring your order number to the counter to collect it.',
       bank: 'Give your order number to our staff at the counter, and we will refund the card or account you paid with.',
       shop: 'The shop where you paid will refund you. If the refund does not arrive, please ask at the counter.',

@@ -16,7 +16,7 @@ import { listAll, unlessMissing, venueMarkOf } from '../stripe'
 import { raiseOnce, raising, withdrawing } from './alerts'
 import { finishOnlinePayment, type Intent, paymentFor, readIntent } from './online-payment'
 import { automatic, findOrder, idFor, isRecovering, type PaymentParts } from './parts'
-import { hasFailed, makeDueAgain, recordRefund, sendRefund } from './refunds'
+import { hasFailed, makeDueAgain, recordRefund, sendRefund, unqueuedRefunds } from './refunds'
 
 /*
  * Every PaymentIntent's metadata names its `venue` and `order`. One made on Stripe's page also names its `request`, and
@@ -113,6 +113,8 @@ function outcomeOf({ status, payment_method_details: details }: Stripe.Dispute):
 /** Records the refunds that the tills sent, and freezes the payment if money has left in any other way. */
 async function compareRefunds(parts: PaymentParts, intent: Intent, order: Order, payment: Payment) {
   const of = { payment_intent: intent.id, limit: 100 }
+  // The queue is read first, so that a refund which leaves it meanwhile is in Stripe's list.
+  const unqueued = payment.frozen ? await unqueuedRefunds(parts, order, intent.id) : []
   const refunds = await listAll(parts.stripe.call, api => api.refunds.list(of))
   const disputes = intent.latest_charge?.disputed
     ? await listAll(parts.stripe.call, api => api.disputes.list(of))
@@ -131,6 +133,14 @@ async function compareRefunds(parts: PaymentParts, intent: Intent, order: Order,
     sum(all.map(one => fromStripeAmount(one).amountMinor))
   const open = disputes.find(dispute => outcomeOf(dispute) === 'open')
   const lost = disputes.filter(dispute => outcomeOf(dispute) === 'lost')
+  // A refund that was never sent records money that went back in another way, and that can fail too.
+  let uncoveredMinor = -minor([...outside, ...lost])
+  for (const refund of unqueued.filter(
+    one => !refunds.some(({ metadata }) => metadata?.refund === one.refundId),
+  )) {
+    uncoveredMinor += refund.amountMinor
+    if (uncoveredMinor > 0) await makeDueAgain(parts, { ...refund, orderId: order.orderId }, undefined)
+  }
   const why = open || lost.length > 0 ? 'disputed' : outside.length > 0 ? 'refunded' : undefined
   const dueBy = open?.evidence_details.due_by
   const frozen: FrozenCharge | undefined = why && {

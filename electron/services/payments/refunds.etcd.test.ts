@@ -162,6 +162,20 @@ describe('money that leaves without a till', () => {
     expect(sent()).toEqual(['4000 succeeded'])
   })
 
+  it('makes a refund due again if it only recorded a refund in the dashboard, which then fails', async () => {
+    const { till, orderId, intentId } = await sold()
+    shop.stripe.refundInDashboard(intentId, 40_00)
+    await poll(till)
+    await refund(till, orderId, 0)
+    shop.stripe.refundInDashboard(intentId, 1_00)
+    await poll(till)
+    expect(await dueOf(orderId)).toEqual([])
+    shop.stripe.failRefund(shop.stripe.refunds()[0]?.id ?? '')
+    await poll(till)
+    expect(await dueOf(orderId)).toMatchObject([{ amountMinor: 40_00 }])
+    expect(await alerts()).toContainEqual(expect.objectContaining({ kind: 'refund-failed' }))
+  })
+
   it('stops a refund that was recorded before the dashboard’s refund was noticed', async () => {
     const { till, orderId, intentId } = await sold()
     shop.stripe.refundInDashboard(intentId, 40_00)

@@ -4,6 +4,7 @@ import type { Order } from '#shared/orders/order'
 import { stripeRefundsOf } from '#shared/orders/stripe-refunds'
 import type { QueuedRefund } from '#shared/payments/payments'
 import { toStripeAmount } from '#shared/stripe/stripe'
+import { allUnder } from '../../cluster/etcd/all-under'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
@@ -92,6 +93,15 @@ export async function sendRefund(parts: PaymentParts, queued: QueuedRefund): Pro
     if (code !== 'approval_required') await makeDueAgain(parts, queued, code ?? message)
     else await updateQueue(parts, queued, { waitsFor: 'approval', at: instantOf(parts.clock) })
   }
+}
+
+/** The refunds to a PaymentIntent that the order records as paid, and that no till is going to send. */
+export async function unqueuedRefunds({ connection }: PaymentParts, order: Order, intentId: string) {
+  const queued = await allUnder(connection, queuedRefund.prefix(order.orderId))
+  const isQueued = (refundId: string) => queued.some(kv => queuedRefund.read(kv).refundId === refundId)
+  return stripeRefundsOf(order).filter(
+    one => one.intentId === intentId && !one.isDue && !isQueued(one.refundId),
+  )
 }
 
 /** Takes a refund off the queue, makes it due again and tells a manager, in one transaction. */

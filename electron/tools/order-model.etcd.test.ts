@@ -31,11 +31,13 @@ import { shownOrder } from '../services/api/shown-order'
 import { type Random, seededRandom } from '../services/demo/venue/random'
 import { byName } from '../services/door/comers'
 import { storesEntries } from '../services/orders'
+import { openStripe } from './chaos/stripe'
 import { openChaosDoor } from './chaos/till/door'
 import { operations } from './chaos/till/operations'
 import type { ChaosOperation } from './chaos/till/operations/operation'
 import { changeOfSeats } from './chaos/till/operations/orders'
 import { aSale, hasSold } from './chaos/till/operations/steps'
+import { makePollDue } from './chaos/till/operations/stripe'
 import {
   isPossible,
   operationsNamed,
@@ -43,6 +45,7 @@ import {
   readOrdersInto,
   serialWindow,
 } from './chaos/till/serial-window'
+import { connectStripe } from './chaos/till/stripe'
 import { venue as chaosVenue, openVenue } from './chaos/venue'
 import { quietLog } from './testing/log'
 import { memoryStore } from './testing/memory-store'
@@ -245,7 +248,7 @@ const admit: ChaosOperation = {
   can: window => hasSold(window) && !!window.door,
 }
 const all = [
-  ...operations.filter(({ writes }) => writes),
+  ...operations.filter(({ writes, isForStripe }) => writes || isForStripe),
   ...operationsNamed(
     'make a customer',
     'edit a price',
@@ -278,7 +281,7 @@ const boosted = [
   ],
 ]
 const weightOf = (one: ChaosOperation) =>
-  one.name === 'import an order'
+  one.name === 'import an order' || one.name === 'fail a refund' || (one.isForStripe && makesOrder(one))
     ? 8
     : boosted.includes(one.name)
       ? 3
@@ -327,16 +330,24 @@ function ownMethods(pick: Random['pick']) {
 }
 
 /** Opens a till whose clock moves only with its steps, and whose background jobs run only between them. */
-async function openModel(connection: Connection, isOnNode: boolean) {
-  let [nowMs, random, revision] = [firstNoon, seededRandom(), 0]
-  const clock = { now: () => ++nowMs, monotonic: () => performance.now(), after: () => () => {} }
+async function openModel(connection: Connection, isOnNode: boolean, hasStripe: boolean) {
+  let [nowMs, skippedMs, random, revision] = [firstNoon, 0, seededRandom(), 0]
+  const clock = { now: () => ++nowMs, monotonic: () => performance.now() + skippedMs, after: () => () => {} }
+  const stripe = hasStripe ? await openStripe(connection, () => nowMs) : undefined
   const dataDir = await mkdtemp(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'box-office-model-'))
   const terminal = await startTerminal(
     { connection: () => connection },
-    { namespace: '', dataDir, clock, version: '0.12.0', random: () => random.next() },
+    {
+      namespace: '',
+      dataDir,
+      clock,
+      version: '0.12.0',
+      random: () => random.next(),
+      ...(stripe && { stripeAt: stripe.access.url }),
+    },
   )
   const door = isOnNode ? await openChaosDoor(terminal) : undefined
-  const window = Object.assign(serialWindow(terminal), { door })
+  const window = Object.assign(serialWindow(terminal), { door, standIn: stripe?.standIn })
   logged.length = 0
   const orders = new Map<string, Examined>()
   const admitted = new Set<string>()
@@ -490,10 +501,34 @@ async function openModel(connection: Connection, isOnNode: boolean) {
     revision = terminal.replica.state.revision
   }
 
+  /** Skips the job's pauses after failures. */
+  async function lookAtStripe() {
+    skippedMs += 5 * 60_000
+    await terminal.caughtUp()
+    await terminal.paymentsJob.look()
+  }
+
   return {
     window,
     setCharges,
     closeDay,
+    /** Makes a first sale, so that the following steps have a Stripe payment to work on. */
+    async startStripe(seed: number, isChecked: boolean) {
+      if (!stripe) return
+      await connectStripe(terminal, stripe.access)
+      const sales = operationsNamed('sell through a link', 'sell at a Stripe reader')
+      await this.step(seededRandom(seed, 'stripe').pick(sales), seed, true, isChecked)
+    },
+    /** The last step of every sequence. */
+    settling: {
+      name: 'let Stripe settle',
+      weight: 0,
+      async run() {
+        if (!stripe || !terminal.stripe.hasKey()) return
+        const { violations } = await stripe.settle(() => makePollDue(terminal).then(lookAtStripe))
+        expect(violations, 'Stripe against the orders').toEqual([])
+      },
+    },
     async step(operation: ChaosOperation, seed: number, isInFull: boolean, isChecked: boolean) {
       window.random = seededRandom(seed)
       random = seededRandom(seed, 'places')
@@ -514,6 +549,9 @@ async function openModel(connection: Connection, isOnNode: boolean) {
         if (isOnNode) await terminal.caughtUp()
         await job.look()
       }
+      // The till sometimes hears of a change at Stripe only after further steps.
+      if (stripe && operation.isForStripe && seed % 3 > 0) await makePollDue(terminal)
+      if (stripe) await lookAtStripe()
       await terminal.caughtUp()
       expect(logged.splice(0), 'the errors of background jobs').toEqual([])
       if (terminal.replica.state.revision === revision) return false
@@ -526,6 +564,7 @@ async function openModel(connection: Connection, isOnNode: boolean) {
       await door?.handedIn()
       await door?.own.close()
       await terminal[Symbol.asyncDispose]()
+      await stripe?.[Symbol.asyncDispose]()
       await rm(dataDir, { recursive: true })
     },
   }
@@ -580,7 +619,7 @@ async function play(
   chosen?: (ChaosOperation | undefined)[],
 ) {
   const connection = await open()
-  await using model = await openModel(connection, isOnNode)
+  await using model = await openModel(connection, isOnNode, version !== 5 && (isOnNode || venue % 3 === 0))
   const { window } = model
   const random = seededRandom(venue)
   await model.setCharges(random)
@@ -592,6 +631,7 @@ async function play(
   const story: string[] = []
   let isInFull = version === 6
   try {
+    if (version === 6) await model.startStripe(venue, !chosen)
     for (const [n, seed] of steps.entries()) {
       if (version === 'upgrade' && n === steps.length >> 1) {
         const { level } = keyspace.config
@@ -600,6 +640,7 @@ async function play(
           success: [put(level.key(), level.encode({ level: formatVersions.entries }))],
         })
         await window.terminal.replica.reached((await connection.range('', '\0', { limit: 1 })).revision)
+        await model.startStripe(seed, !chosen)
         story.push('upgrade')
         isInFull = true
       }
@@ -623,6 +664,7 @@ async function play(
       )
       played.push({ operation, orders })
     }
+    await model.step(model.settling, venue, isInFull, !chosen)
     await model.closeDay(isInFull)
   } catch (error) {
     const last = window.sold.map(({ order }) => summaryOf(order))
@@ -678,7 +720,11 @@ describe('random sequences of all order operations', () => {
         }),
         { numRuns, seed: (fc.readConfigureGlobal().seed ?? 0) * 3 + versions.indexOf(version) },
       )
-      const idle = all.filter(({ name, writes }) => writes && !effects.has(name)).map(({ name }) => name)
+      const idle = all
+        .filter(
+          ({ name, writes, isForStripe }) => writes && !effects.has(name) && !(isForStripe && version === 5),
+        )
+        .map(({ name }) => name)
       // Nothing needs settling here, two operations wait for version 6, and a short run may miss the rarest ones.
       expect(idle.length, `operations without an effect: ${idle}`).toBeLessThan(
         numRuns > 2_000 ? 4 : all.length / 3,

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
+import { seededRandom } from '../../services/demo/venue/random'
 import { keepReportingCopy } from '../testing/reporting-copy'
 import { audit, quiet } from './aftermath'
 import { Belongings } from './belongings'
@@ -15,6 +16,7 @@ import { copyViolations } from './reporting-copy'
 import { runRestores } from './restore'
 import { type ChaosResult, countMet, resultOf } from './result'
 import { strike, withTimeLimit } from './strike'
+import { openStripe } from './stripe'
 import { type ChaosTerminal, createTerminal, type TerminalSettings } from './terminals'
 import type { LateMessage } from './till/network'
 import { openVenue, requireShifts } from './venue'
@@ -58,6 +60,9 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   )
   await openVenue(direct, orders, options.beside ? previousRelease.level : undefined)
   if (options.operations?.includes('open a shift') ?? true) await requireShifts(direct)
+  // The previous release cannot read the format that Stripe needs.
+  const hasStripe = !options.beside && (options.operations?.includes('sell through a link') ?? true)
+  const stripe = hasStripe ? stack.use(await openStripe(direct)) : undefined
   const copy = stack.use(await keepReportingCopy(direct))
 
   const lateMessages = keepLate(direct)
@@ -65,7 +70,9 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
     namespace,
     nodes: cluster.endpoints,
     onLate: lateMessages.deliver,
+    stripe: stripe?.access,
   })
+  stripe?.play(seededRandom(seed, 'stripe'))
   onProgress(
     `After ${Math.round((performance.now() - began) / 1_000)} s ${options.terminals} terminals sell on ${options.nodes} nodes, seed ${seed}`,
   )
@@ -85,6 +92,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   // Selling has stopped, so there is no point in delaying the late messages any longer. Deliver them now.
   await lateMessages.deliverAll()
   onProgress(`${Math.round(elapsed() / 1_000)} s: every late message has arrived`)
+  const atStripe = await stripe?.settle(() => Promise.all(terminals.map(one => one.finishStripeWork())))
   const { revision, pictures, finally: finalKeys } = await quiet(arena)
   await observer.reached(revision)
   onProgress(`${Math.round(elapsed() / 1_000)} s: nothing changes any more`)
@@ -101,7 +109,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   ).catch((error: unknown): ChaosViolation[] => [
     { rule: 'reports-fail', counts: 'other', about: String(error) },
   ])
-  const withTrails = audited.violations.map(violation => ({
+  const withTrails = [...audited.violations, ...(atStripe?.violations ?? [])].map(violation => ({
     ...violation,
     trail: trailOf(violation.about, { steps: observer.steps, attempts }),
   }))
@@ -122,7 +130,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
       ? [`only ${met} of ${struck.length} faults met an operation`]
       : []),
   ]
-  const run = { orders: verdict.orders, revisions: observer.steps.length, seconds }
+  const run = { orders: verdict.orders, revisions: observer.steps.length, seconds, stripe: atStripe?.figures }
   return resultOf(options, { ...run, struck, attempts, voidBecause, violations })
 }
 
@@ -157,7 +165,7 @@ function keepLate(direct: ChaosEnvironment['cluster']['direct']) {
 async function startTerminals(
   options: ChaosOptions,
   stack: Belongings,
-  way: Pick<TerminalSettings, 'namespace' | 'nodes' | 'onLate'>,
+  way: Pick<TerminalSettings, 'namespace' | 'nodes' | 'onLate' | 'stripe'>,
 ) {
   const { orders, seed, mutant } = options
   const perTerminal = options.windows ?? windowsPerTerminal

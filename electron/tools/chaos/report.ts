@@ -17,6 +17,7 @@ export function reportLines(result: ChaosResult): string[] {
     `Seed ${result.seed}: ${orders} orders by ${result.terminals} terminals on ${result.nodes} nodes in ${Math.round(result.seconds)} s,`,
     `${result.attempts} operations, ${ambiguous} of them ambiguous; ${result.revisions} revisions seen.`,
     `${faults} faults, ${result.met} of them while an operation was under way: ${counted(result.struck)}.`,
+    ...(result.stripe ? [`At Stripe: ${counted(result.stripe)}.`] : []),
     `${result.oversold} oversold, ${result.lost} lost, ${result.duplicated} duplicated.`,
     ...violations
       .slice(0, toldAtMost)

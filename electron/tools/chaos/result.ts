@@ -27,11 +27,13 @@ export interface ChaosResult {
   voidBecause: string[]
   struck: Record<string, number>
   outcomes: Record<string, number>
+  /** What happened at Stripe. Undefined in a run without it. */
+  stripe?: Record<string, number> | undefined
   violations: ChaosViolation[]
 }
 
 interface ChaosRunSummary
-  extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations'> {
+  extends Pick<ChaosResult, 'orders' | 'seconds' | 'revisions' | 'voidBecause' | 'violations' | 'stripe'> {
   struck: readonly Struck[]
   attempts: readonly ChaosAttempt[]
 }
@@ -45,6 +47,7 @@ export function resultOf(
     violations.filter(({ counts }) => counts === kind).length
   return {
     orders,
+    stripe: run.stripe,
     faults: struck.length,
     ambiguous: attempts.filter(({ outcome }) => outcome === 'unknown').length,
     oversold: counted('oversold'),

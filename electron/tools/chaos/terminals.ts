@@ -24,6 +24,7 @@ export interface ChaosTerminal extends AsyncDisposable {
   weather(weather: Weather): Promise<void>
   /** Stops its windows. @throws if they do not stop in time. */
   stop(): Promise<void>
+  finishStripeWork(): Promise<void>
   picture(revision: number, withinMs: number): Promise<ReplicaSnapshot | undefined>
   /** The terminal's attempts, across all restarts. */
   attempts(): Promise<ChaosAttempt[]>
@@ -76,6 +77,7 @@ export async function createTerminal(id: string, settings: TerminalSettings): Pr
     thaw: () => alive().signal('SIGCONT'),
     weather: weather => alive().ask('weather', weather),
     stop: () => alive().ask('stop', undefined as never),
+    finishStripeWork: () => alive().ask('finishStripeWork', undefined as never),
     picture: (revision, withinMs) => alive().ask('picture', { revision, withinMs }),
     attempts: () => readAttempts(recordPath, id),
     async [Symbol.asyncDispose]() {

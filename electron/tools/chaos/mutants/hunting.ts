@@ -108,6 +108,22 @@ export const askedCards: Hunting = {
   leastMs: 15_000,
 }
 
+/** Customers pay by link, sometimes twice or too late, and are refunded. Stripe's own faults are part of every run with it. */
+export const stripePayments: Hunting = {
+  faults: [],
+  operations: [
+    'sell through a link',
+    'pay on a page that was left open',
+    'poll Stripe’s events',
+    'release a reservation',
+    'refund',
+    'void',
+  ],
+  nodes: 1,
+  thinkMs: 200,
+  orders: 30,
+}
+
 /** Every till has a customer with the same voucher, or the same gift card. */
 export const contestedCodes: Hunting = {
   faults: ['answers delayed'],

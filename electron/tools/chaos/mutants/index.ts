@@ -9,6 +9,7 @@ import { otherDateMutants } from './other-dates'
 import { recoveryMutants } from './recovery'
 import { silenceMutants } from './silence'
 import { startMutants } from './start'
+import { stripeMutants } from './stripe'
 import { waitingMutants } from './waiting'
 import { watchMutants } from './watch'
 
@@ -19,6 +20,7 @@ export const mutants: Readonly<Record<string, Mutant>> = {
   ...watchMutants,
   ...codeAndClockMutants,
   ...cardMutants,
+  ...stripeMutants,
   ...waitingMutants,
   ...doorMutants,
   ...otherDateMutants,

@@ -9,6 +9,7 @@ import { Belongings } from '../belongings'
 import type { ChaosOptions, Restore } from '../options'
 import { type ChaosResult, resultOf } from '../result'
 import type { Struck } from '../strike'
+import { openStripe } from '../stripe'
 import { openVenue, requireShifts } from '../venue'
 import { checkRestores } from './checker'
 import { erasedIn, journalViolations } from './checker/people'
@@ -40,8 +41,9 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
   const { direct, endpoints, namespace, ages, world } = cluster
   await openVenue(direct, options.orders)
   await requireShifts(direct)
+  const stripe = stack.use(await openStripe(direct))
 
-  const settings = { endpoints, namespace, seed, mutant, windows, thinkMs }
+  const settings = { endpoints, namespace, seed, mutant, windows, thinkMs, stripe: stripe.access }
   const tillOf = async (n: number) =>
     stack.use(await createTill(folder, { ...settings, id: `T${String(n).padStart(2, '0')}` }))
   const first = await tillOf(1)
@@ -55,6 +57,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
     openShop(await first.ask('makeKey', 'Shop'), tills, world, seededRandom(seed, 'shop')),
   )
   await Promise.all(tills.map(till => till.ask('sell', undefined)))
+  stripe.play(seededRandom(seed, 'stripe'))
   tell(`${tills.length} tills sell on ${options.nodes} nodes, seed ${seed}`)
 
   const struck: Struck[] = []
@@ -91,6 +94,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
     'an erasure': grows(() => erasedIn(world).length),
     'an e-mail': grows(() => mails.length),
     'a settlement': isSettled,
+    'a Stripe payment': grows(() => stripe.standIn.intents().filter(one => one.amount_received).length),
     'a Z report': grows(() => stored(stage, 'closing').length),
   })
   shop.goOnWithRevoked(former)
@@ -98,6 +102,8 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
 
   await Promise.all([shop.close(), ...tills.map(till => till.ask('stop', undefined))])
   tell('every window is closed')
+  const finishWork = () => Promise.all(tills.map(till => till.ask('finishStripeWork', undefined)))
+  const atStripe = await stripe.settle(finishWork, { wasRestored: true })
   const journals = await journalsOf(stage)
   await Promise.all(tills.map(till => till.kill()))
   await cluster.observed()
@@ -106,6 +112,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
   const outside = { calls: shop.calls, servedRevoked: shop.servedRevoked(), mails, leftAloneAt, journals }
   const violations = [
     ...checkRestores({ ages, attempts, ...outside }),
+    ...atStripe.violations,
     ...(await audit(endpoints, namespace)).violations,
   ]
   const open = (kind: string) => stored(stage, kind).filter(({ value }) => !value.settled).length
@@ -122,6 +129,7 @@ export async function runRestores(options: ChaosOptions, restores: readonly Rest
     attempts,
     voidBecause,
     violations,
+    stripe: atStripe.figures,
   })
 }
 

@@ -8,6 +8,7 @@ import { quietLog } from '../../testing/log'
 import { patiently } from '../patiently'
 import { openRecorder } from '../till/recorder'
 import { runWindow } from '../till/run-window'
+import { connectStripe, finishStripeWork } from '../till/stripe'
 import type { ChaosStartInput } from '../till/terminal-process'
 import { type ChaosWindow, manager } from '../till/window'
 import { venue } from '../venue'
@@ -37,7 +38,13 @@ function openWindows(): ChaosWindow[] {
   const terminal = { ...services(), id, seller }
   const recorder = openRecorder(given.recordPath)
   return Array.from({ length: given.windows }, (_, n) => {
-    const own = { random: seededRandom(seed, id, given.life, n), held: [], unsettled: [], sold: [] }
+    const own = {
+      random: seededRandom(seed, id, given.life, n),
+      held: [],
+      unsettled: [],
+      sold: [],
+      visits: [],
+    }
     return { terminal, clock: terminal.clock, recorder, ...own }
   })
 }
@@ -55,11 +62,13 @@ const tasks = {
       namespace,
       log,
       version: 'campaign',
+      stripeAt: input.stripe?.url,
       restart() {},
       startAgain() {},
       startAsSaved() {},
     })
     await life.ready
+    if (input.stripe) await connectStripe(services(), input.stripe)
     const settings = { reach: 'computer', port: 0, servesApi: true } as const
     const { addresses } = await patiently(() =>
       services().venueServer.set(manager, { operationId: newId(), settings }),
@@ -76,6 +85,8 @@ const tasks = {
   revokeKey: (keyId: string) => patiently(async () => services().apiKeys.revoke(manager, { keyId })),
 
   settle: () => patiently(() => settle(services(), [venue.eventId], 'EUR'), reportsWithinMs),
+
+  finishStripeWork: () => finishStripeWork(services()),
 
   async sell(): Promise<void> {
     windows ??= openWindows()

@@ -20,7 +20,7 @@ export function serialWindow(terminal: ChaosWindow['terminal']): ChaosWindow & {
         return { outcome: 'refused', code: error.code }
       },
     )
-  const own = { random: seededRandom(), held: [], unsettled: [], sold: [] }
+  const own = { random: seededRandom(), held: [], unsettled: [], sold: [], visits: [] }
   return { terminal, clock: terminal.clock, recorder: { attempt }, refusals, ...own }
 }
 

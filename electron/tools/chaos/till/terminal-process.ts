@@ -16,11 +16,13 @@ import { startTerminal, type TestTerminal } from '../../testing/terminal'
 import type { ReplicaSnapshot, Subject } from '../history'
 import { mutants } from '../mutants'
 import type { MutantContext } from '../mutants/mutant'
+import type { StripeAccess } from '../stripe'
 import { type ChaosDoor, openChaosDoor } from './door'
 import { throughWeather, type Weather } from './network'
 import { operations } from './operations'
 import { openRecorder, type Recorder } from './recorder'
 import { runWindow } from './run-window'
+import { connectStripe, finishStripeWork } from './stripe'
 
 /* A chaos test terminal. Its windows make random sales until they are stopped or the process is killed. */
 
@@ -41,6 +43,8 @@ export interface ChaosStartInput {
   /** How far the terminal's clock is ahead of the correct time. */
   clockAheadMs: number
   mutant: string | undefined
+  /** Undefined in a run without Stripe. */
+  stripe: StripeAccess | undefined
   /** Limits the run to the operations with these names. Default: all. */
   operations: readonly string[] | undefined
 }
@@ -60,7 +64,7 @@ const clockOf = ({ clockAheadMs }: ChaosStartInput): Clock => ({
 
 /** Retries startup if it fails because of the cluster, as the application does. */
 async function startUntilReady(input: ChaosStartInput, random: Random): Promise<TestTerminal> {
-  const { id, namespace, dataDir, holdTtlMs } = input
+  const { id, namespace, dataDir, holdTtlMs, stripe } = input
   const clock = clockOf(input)
   for (;;) {
     const life: MutantContext = { recovering: true }
@@ -80,7 +84,16 @@ async function startUntilReady(input: ChaosStartInput, random: Random): Promise<
       })
       const started = await startTerminal(
         { connection: () => connection },
-        { id, namespace, dataDir, holdTtlMs, clock, ordersAtOnce: 2, version: 'campaign' },
+        {
+          id,
+          namespace,
+          dataDir,
+          holdTtlMs,
+          clock,
+          ordersAtOnce: 2,
+          version: 'campaign',
+          ...(stripe && { stripeAt: stripe.url }),
+        },
       )
       life.recovering = false
       return started
@@ -132,6 +145,7 @@ const tasks = {
     const open = await journalled(input.dataDir)
     const started = await startUntilReady(input, seededRandom(seed, id, life, 'network'))
     terminal = started
+    if (input.stripe) await connectStripe(started, input.stripe)
     door = await openChaosDoor(started)
     await recordRecovery(open, input.dataDir)
     const known = operations.filter(
@@ -139,7 +153,7 @@ const tasks = {
     )
     work = Array.from({ length: windows }, (_, n) => {
       const random = seededRandom(seed, id, life, n)
-      const own = { random, held: [], unsettled: [], sold: [] }
+      const own = { random, held: [], unsettled: [], sold: [], visits: [] }
       const window = { terminal: started, door, clock: started.clock, recorder, ...own }
       return runWindow(window, known, thinkMs, () => working)
     })
@@ -160,6 +174,8 @@ const tasks = {
     terminal?.moves.finishing.close()
     await presence?.close()
   },
+
+  finishStripeWork: async () => terminal && finishStripeWork(terminal),
 
   /** Returns this terminal's view of the data once it has reached `revision`, or after `withinMs`. */
   async picture({

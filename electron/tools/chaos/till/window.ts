@@ -8,6 +8,7 @@ import { slotState } from '#shared/selling/occupancy'
 import { stateOf, venueCharges } from '../../../data/replica'
 import type { Clock } from '../../../platform/clock'
 import type { Random } from '../../../services/demo/venue/random'
+import type { StandIn } from '../../../services/stripe/stand-in'
 import type { TestTerminal } from '../../testing/terminal'
 import { venue } from '../venue'
 import type { ChaosDoor } from './door'
@@ -35,6 +36,16 @@ export interface ChaosWindow {
   unsettled: { again(): Promise<void>; settle(): Promise<void> }[]
   /** Orders sold at this window, with their last known remaining tickets. */
   sold: ChaosSale[]
+  /** The payment pages that this window's customers have opened. */
+  visits: { orderId: string; url: string }[]
+  /** Defined if the stand-in for Stripe runs in this process. */
+  standIn?: ChaosStandIn | undefined
+}
+
+/** The stand-in for Stripe, with the state of each dispute by its PaymentIntent, and the functions that end its faults. */
+export interface ChaosStandIn extends StandIn {
+  disputed: Map<string, 'open' | 'won' | 'lost'>
+  faults: (() => void)[]
 }
 
 /** A cashier's view of an order. */

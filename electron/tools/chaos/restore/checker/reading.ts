@@ -50,4 +50,4 @@ export function confirmedIn(age: Age, attempts: readonly ChaosAttempt[]): Histor
  * kind is declared.
  */
 export const isUpkeep = (key: string): boolean =>
-  /^(era|handed|recovered|stamp|terminal):|^config:(erased|date)$/.test(key)
+  /^(era|handed|recovered|stamp|terminal):|^config:(erased|date|stripe-status)$/.test(key)

@@ -1,4 +1,5 @@
 import { afterwardOperations } from './afterwards'
+import { operationsAtStripe } from './at-stripe'
 import { basketOperations } from './baskets'
 import { blockOperations } from './blocks'
 import { customerOperations } from './customers'
@@ -17,6 +18,7 @@ import { reservationOperations } from './reservations'
 import { saleOperations } from './sales'
 import { seasonOperations } from './seasons'
 import { shopOperations } from './shop'
+import { stripeOperations } from './stripe'
 import { venueOperations } from './venue'
 import { waitingOperations } from './waiting'
 
@@ -40,6 +42,8 @@ const tables = [
   reservationOperations,
   importOperations,
   shopOperations,
+  stripeOperations,
+  operationsAtStripe,
 ] as const
 
 type WritersIn<Operation> = Operation extends { writes: (infer Writer)[] } ? Writer : never

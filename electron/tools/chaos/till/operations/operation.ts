@@ -8,6 +8,8 @@ export interface ChaosOperation {
   writes?: OrderWriter[]
   /** The chaos tests whose checkers cannot judge this operation: those with restores, or all of them. */
   notIn?: 'restores' | 'chaos'
+  /** The operation is possible only in a venue that uses Stripe. */
+  isForStripe?: true
   /** How often the operation is chosen, relative to the others that are currently possible. */
   weight: number
   /** Whether the operation is possible now. */

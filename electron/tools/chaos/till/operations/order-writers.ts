@@ -29,7 +29,6 @@ type WritesElsewhere =
   | 'blocks.unblockIntoBasket'
   | 'cancelling.markRung'
   | 'mail.send'
-  | `payments.${'emailLink' | 'refundPerformance'}`
 
 /** These write orders without naming them. */
 type Indirect =

@@ -134,6 +134,8 @@ export const orderView = z.looseObject({
   order,
   buyer: buyerName.optional(),
   people: z.record(z.string(), z.string()),
+  /** The till that runs each unattended terminal. */
+  hosts: z.record(z.string(), z.string()).optional(),
   said: z.record(z.string(), z.record(z.string(), z.unknown())),
   /** The tickets that have been admitted at a door, each with its first admission time. */
   used: z

@@ -209,6 +209,22 @@ it('records the charge for an exchange, and refunds a charge that bought nothing
   expect(payments.at(-1)).toMatchObject({ askedAt: 'T01', stripe: { intentId: stripe.intents()[1]?.id } })
 })
 
+it('refunds the first card at once if a split payment is abandoned', async () => {
+  const sale = newSale()
+  await page.selling.hold({ ...sale, wanted: seats(0) })
+  const payments = [...card(10_00), ...card(seatMinor - 10_00)]
+  const { order } = await page.selling.beginPayment({ ...sale, payments })
+  const first = { orderId: order.orderId, paymentId: order.payments[0]?.paymentId ?? '' }
+  await presenting('good', page.cardTerminal.charge(first))
+  const second = cardOf(await say(first))
+  await presenting('declined', page.cardTerminal.charge(second))
+  expect((await say(second, 'not-charged')).payments.map(({ status }) => status)).toEqual([
+    'refunded',
+    'declined',
+  ])
+  await expect.poll(stripe.refunds).toMatchObject([{ amount: 10_00 }])
+})
+
 it('keeps an Interac refund due until the card is presented', async () => {
   const asked = await waiting()
   await presenting('interac', page.cardTerminal.charge(asked))

@@ -81,10 +81,11 @@ export async function orderMailFor(
   sources: Uses<'connection' | 'replica' | 'clock'>,
   order: Order,
   mailId: string,
+  hasLink?: true,
 ): Promise<Op[]> {
   const envelope = await envelopeFor(sources, order, mailId)
   const { orderId, number } = order
-  return envelope ? [orderMail.queue({ ...envelope, data: { orderId, number } })] : []
+  return envelope ? [orderMail.queue({ ...envelope, data: { orderId, number, hasLink } })] : []
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Service } from '#shared/contract/service'
 import { catalogueFor } from '#shared/languages/all'
 import { mailedPapers } from '#shared/mail/mail'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
+import { restMinor } from '#shared/orders/deposits'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { seasonTicketOf, seatName } from '#shared/seasons/card'
@@ -16,10 +17,10 @@ export type OrderSources = Uses<'connection' | 'replica' | 'clock'> & Service<'p
 
 /** Writes the email with an order's documents, based on the order's state at the time of sending. */
 export const orderWriter = (sources: OrderSources): MailTemplate =>
-  orderMail.writer(async ({ orderId }, reader) => {
+  orderMail.writer(async ({ orderId, hasLink }, reader) => {
     const order = await readOrder(sources.connection, orderId)
     const papers = mailedPapers(order)
-    if (papers.length === 0) return undefined
+    if (papers.length === 0 || (hasLink && restMinor(order) === 0)) return undefined
     const { mailText, guestMailText, format } = catalogueFor(reader)
     const text = mailText.letter
     const donated = hasValidTickets(order) ? donatedMinor(order) : 0

@@ -5,4 +5,10 @@ import { mailKind } from './outbox'
 export const mailedOrder = z.looseObject({ orderId: id, number: z.string() })
 
 /** The message that carries an order's tickets, receipt and invoice. Any service may queue it. */
-export const orderMail = mailKind('order', mailedOrder)
+export const orderMail = mailKind(
+  'order',
+  mailedOrder.extend({
+    /** The message asks for payment, so it is dropped once the order has been paid instead of carrying the tickets. */
+    hasLink: z.boolean().optional(),
+  }),
+)

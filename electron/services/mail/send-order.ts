@@ -1,9 +1,10 @@
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { mailedPapers } from '#shared/mail/mail'
+import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { absent } from '../../cluster/etcd/txn'
-import { mailKey } from '../../data/keyspace'
+import { keyspace, mailKey, type StoredMail } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import { hostOf } from '../../terminal/hosted'
@@ -12,7 +13,7 @@ import { readOrder } from '../orders'
 import { isInDoubt, papersMailed } from './order-address'
 import { orderMail } from './order-mail'
 import { readerOf } from './readers'
-import { changeMail, settled } from './store'
+import { changeMail, ended, settled } from './store'
 
 type OrderMailDependencies = Uses<'connection' | 'replica' | 'auditLog' | 'clock' | 'terminalId'>
 
@@ -82,6 +83,8 @@ async function queueTogether(
   else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])
 }
 
+const carriesLink = ({ data }: StoredMail): boolean => Reflect.get(Object(data), 'hasLink') === true
+
 type OrderMailMessage = NonNullable<Awaited<ReturnType<typeof messageFor>>>
 
 /** Undefined if this message was already queued, or another is on its way to the same address. */
@@ -101,8 +104,10 @@ async function messageFor(
   const address = typed ?? last?.address
   const reader = await readerOf(options, { username, address, shop: order.seller })
   if (!reader.address || (last && isInDoubt(last) && !typed)) throw new Refusal('NO_MAIL_ADDRESS', {})
-  if (earlier.some(one => one.address === address && ['waiting', 'sending'].includes(one.state)))
-    return undefined
+  const hasLink =
+    (restMinor(order) > 0 && !!(await connection.get(keyspace.paymentRequest.key(orderId)))) || undefined
+  const pending = earlier.filter(({ state }) => state === 'waiting' || state === 'sending')
+  if (pending.some(one => one.address === address && (hasLink || !carriesLink(one)))) return undefined
 
   const to = username ? { username, address } : { address: reader.address }
   const isCorrection = typed
@@ -114,10 +119,14 @@ async function messageFor(
   return {
     key,
     entry,
-    op: orderMail.queue({ ...message, shop: reader.shop, data: { orderId, number } }),
-    /** The new message resolves earlier ones that were not delivered. */
+    op: orderMail.queue({ ...message, shop: reader.shop, data: { orderId, number, hasLink } }),
+    /** The new message resolves earlier ones that were not delivered, and withdraws links for another address. */
     async settleEarlier() {
       for (const one of earlier.filter(settled)) await changeMail(connection, mailKey(one), settled)
+      for (const one of pending.filter(one => carriesLink(one) && one.address !== address))
+        await changeMail(connection, mailKey(one), now =>
+          now.state === 'waiting' ? ended(now, 'dropped', clock.now(), { cause: 'withdrawn' }) : undefined,
+        )
     },
   }
 }

@@ -44,6 +44,11 @@ export function createOrderViews({ connection, replica, clock, buyers, log }: Vi
           return name === undefined ? [] : [[username, name]]
         }),
       ),
+      hosts: Object.fromEntries(
+        [...replica.state.terminals].flatMap(([terminalId, { hostedBy }]) =>
+          hostedBy ? [[terminalId, hostedBy]] : [],
+        ),
+      ),
       said: Object.fromEntries(
         said.flatMap((record, n) => {
           const operationId = steps[n]?.operationId

@@ -5,6 +5,7 @@ import { type BackgroundJob, backgroundJob } from '../../cluster/background-job'
 import { keyspace } from '../../data/keyspace'
 import { keptOf, settingOf } from '../../data/replica'
 import { caughtUp } from '../../terminal/caught-up'
+import { hostOf } from '../../terminal/hosted'
 import { reservationClockMs } from '../../terminal/trusted-date'
 import { orderKey, readOrders } from '../orders'
 import { changeStatus, keyHolders, stripeModeOf } from '../stripe'
@@ -26,7 +27,7 @@ const tasksAtOnce = 8
 
 interface Task {
   name: string
-  /** The till that does the task, unless it has stopped or fails to. */
+  /** The terminal whose till does the task, unless that has stopped or fails to. */
   terminalId: string
   run(): Promise<void>
 }
@@ -117,10 +118,10 @@ export function keepPayments(parts: PaymentParts): BackgroundJob {
     const nowMs = clock.monotonic()
     const state: Attempts = attempts.get(task.name) ?? { sinceMs: nowMs, failures: 0, notBeforeMs: 0 }
     attempts.set(task.name, state)
+    const till = hostOf(replica.state, task.terminalId)
     const isLeftToOther =
-      task.terminalId !== terminalId &&
-      (isSimulation() ||
-        (keyHolders(replica.state).includes(task.terminalId) && nowMs < state.sinceMs + headStartMs))
+      till !== terminalId &&
+      (isSimulation() || (keyHolders(replica.state).includes(till) && nowMs < state.sinceMs + headStartMs))
     if (isLeftToOther || nowMs < state.notBeforeMs) return false
     try {
       await task.run()

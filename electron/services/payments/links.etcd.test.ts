@@ -5,6 +5,7 @@ import { codeOf, refusedWith } from '../../tools/testing/refused'
 import { stripeVenueForEachTest } from '../../tools/testing/stripe-venue'
 import { cash, held, type TestTerminal } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
+import { orderWriter } from '../mail/order-letter'
 
 const shop = stripeVenueForEachTest()
 const { eventId, hall } = smallVenue
@@ -81,6 +82,40 @@ describe('a payment link', () => {
     await expect.poll(links).toEqual([])
     expect((await page.pay()).intentId).toBeUndefined()
     expect((await shop.stripe.open(link.url)).text).toContain('no longer valid')
+  })
+
+  it('still works after a card has been declined at the counter', async () => {
+    const { till, orderId, link } = await linked()
+    const card = [{ method: 'card' as const, amountMinor: 80_00 }]
+    const { payments } = await till.selling.collect(till.seller, { ...step(orderId), payments: card })
+    await till.payments.check({ orderId })
+    const paymentId = payments[0]?.paymentId ?? ''
+    await till.selling.settlePayment(till.seller, {
+      ...step(orderId),
+      paymentId,
+      by: 'device',
+      outcome: 'not-charged',
+    })
+    await shop.pay(link)
+    await till.payments.check({ orderId })
+    expect((await shop.order(orderId)).status).toBe('sold')
+  })
+
+  it('sends the tickets to a corrected address only, and never in the email with the link', async () => {
+    const { till, orderId, link } = await linked()
+    await till.payments.emailLink(till.seller, { ...step(orderId), address: 'right@example.test' })
+    await shop.pay(link)
+    await till.payments.check({ orderId })
+    const writer = orderWriter({ ...till, pdf: () => expect.unreachable() })
+    const sent = []
+    for (const { state, address, data } of await shop.stored(keyspace.mail)) {
+      const letter =
+        state === 'waiting' &&
+        (await writer.write(data, { language: 'en', region: undefined, timeZone: 'UTC' }))
+      if (letter) sent.push(`${address}: ${letter.subject.slice(0, 12)}`)
+    }
+    expect(sent).toEqual(['right@example.test: Your tickets'])
+    expect((await shop.stored(keyspace.mail)).filter(({ state }) => state === 'dropped')).toHaveLength(1)
   })
 
   it('keeps an overdue reservation until Stripe has been asked', async () => {

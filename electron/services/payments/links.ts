@@ -4,6 +4,7 @@ import type { Input } from '#shared/contract/service'
 import { catalogueFor } from '#shared/languages/all'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
+import { openCard } from '#shared/orders/order-rules'
 import type { PaymentRequest } from '#shared/payments/payments'
 import { minimumChargeMinor, toStripeAmount } from '#shared/stripe/stripe'
 import { put, remove, unchanged } from '../../cluster/etcd/txn'
@@ -11,7 +12,7 @@ import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { reservationClockMs } from '../../terminal/trusted-date'
-import { addressOfOrder, letterParts, orderMailFor, readerOf, sendOrder } from '../mail'
+import { addressOfOrder, orderMailFor, readerOf, sendOrder } from '../mail'
 import { readOrder } from '../orders'
 import { listAll, unlessMissing, unlessRejected, venueMarkOf } from '../stripe'
 import { canBePaid } from './online-payment'
@@ -23,8 +24,10 @@ type Amount = Pick<PaymentRequest, 'amountMinor' | 'currency'>
 
 const balanceOf = (order: Order): Amount => ({ amountMinor: restMinor(order), currency: order.currency })
 
-/** Until when the order can be paid with this amount, in epoch milliseconds. It is 0 if the order cannot be paid now. */
+/** Until when a link for this amount stays open, in epoch milliseconds. It is 0 if the link must be closed now. */
 export function payableUntilMs(parts: PaymentParts, order: Order | undefined, amount: Amount): number {
+  // A card at the counter may be declined, and the link must still work afterwards.
+  if (order?.status === 'paying' && !openCard(order)?.stripe) return Number.POSITIVE_INFINITY
   if (!order || !canBePaid(parts, order, amount)) return 0
   const until = runsOutAt(order)
   return until ? Date.parse(until) : Number.POSITIVE_INFINITY
@@ -91,10 +94,16 @@ export const reviewLink = (parts: PaymentParts, orderId: string): Promise<void> 
     const intentIds = await close(parts, request)
     for (const intentId of intentIds) await reconcile(parts, intentId)
     const order = await findOrder(parts, orderId)
-    if (intentIds.length === 0 || !isPayable(parts, order, request))
+    if (intentIds.length === 0 || !isPayable(parts, order, request) || order.status === 'paying')
       return void (await parts.connection.txn({ compare: [isUnchanged], success: [remove(isUnchanged.key)] }))
     const next = await createLink(parts, order, newId())
-    await store(parts, automatic(parts), next, isUnchanged, await orderMailFor(parts, order, next.requestId))
+    await store(
+      parts,
+      automatic(parts),
+      next,
+      isUnchanged,
+      await orderMailFor(parts, order, next.requestId, true),
+    )
   })
 
 /** Each visit to a link has its own session. A link that Stripe does not know has none. */
@@ -126,8 +135,8 @@ async function createLink(parts: PaymentParts, order: Order, requestId: string):
   const balance = balanceOf(order)
   const reader = await readerOf(parts, { username: order.buyer, language })
   const text = catalogueFor(reader).mailText.letter.stripePage
-  const titles = [...new Set(order.lines.map(({ eventId }) => eventId))].map(letterParts(parts, reader).title)
-  const description = titles.join('; ').slice(0, 500)
+  // A link cannot be edited, and a performance may be postponed while it is open. The email gives the dates.
+  const description = [...new Set(order.lines.map(({ eventName }) => eventName))].join('; ').slice(0, 500)
   const { amount, currency } = toStripeAmount(balance.amountMinor, balance.currency)
   const product = { name: text.order(number), ...(description && { description }) }
   const metadata = { venue: venueMarkOf(parts.replica.state), order: orderId, request: requestId }

@@ -1,5 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import { openCard } from '#shared/orders/order-rules'
+import { obstacleTo } from '#shared/orders/stripe-refunds'
 import type { Connection } from '../../cluster/etcd/model'
 import { readOrder } from '../orders'
 import type { SellingService } from './service'
@@ -21,7 +22,16 @@ export function withReaderResults(connection: Connection, selling: SellingServic
     async settlePayment(by, word) {
       const charge = chargeOf(word.paymentId, word.by === 'supervisor')
       const outcome = charge && word.outcome === 'not-charged' ? 'refund-due' : word.outcome
-      return selling.settlePayment(by, { ...word, ...charge, outcome })
+      const order = await selling.settlePayment(by, { ...word, ...charge, outcome })
+      const due = order.payments.filter(({ status }) => status === 'refund-due')
+      const isAbandoned = order.status === 'released' || order.status === 'reserved'
+      if (!isAbandoned || due.length === 0 || due.some(({ stripe }) => !stripe || obstacleTo(order, stripe)))
+        return order
+      // Cards that were charged for an abandoned sale go back at once. If this fails, they stay due.
+      const { orderId, operationId } = word
+      return selling
+        .paidBack(by, { orderId, operationId: `${operationId}.back`, only: orderId })
+        .catch(() => order)
     },
     async payInstead(by, step) {
       if (chargeOf(step.paymentId)) throw new Refusal('CARD_UNDECIDED', {})

@@ -27,7 +27,7 @@ export function OrderPayments({ order }: { order: Order }) {
           {text.payingNext}
         </Callout>
       )}
-      {allows(order, 'sale') && (payments ? <PaymentLink orderId={orderId} /> : <KeysWait />)}
+      {allows(order, 'sale') && (payments ? <PaymentLink orderId={orderId} isUnpaid /> : <KeysWait />)}
     </>
   )
 }

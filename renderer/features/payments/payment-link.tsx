@@ -1,5 +1,5 @@
 import { Link2 } from 'lucide-react'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
 import { readableAddress } from '#shared/base/readable-address'
 import { useOrderMail } from '../../stores/mail'
 import { usePayments } from '../../stores/payments'
@@ -29,6 +29,8 @@ interface PaymentLinkProps {
   /** For a page that keeps the focus in a text field, where the usual shortcut means redo. */
   keys?: Chord
   className?: string
+  /** Set by a page that knows the order is still unpaid, so that a link that disappears has not been used. */
+  isUnpaid?: boolean
   /** Reports a failure that arrives after the component has gone. */
   onLateFailure?(failure: unknown): void
 }
@@ -37,11 +39,13 @@ interface PaymentLinkProps {
 export const PaymentLink = (props: PaymentLinkProps) =>
   usePayments()?.mode && <Offered key={props.orderId} {...props} />
 
-function Offered({ orderId, keys = 'Ctrl+Y', className, onLateFailure }: PaymentLinkProps) {
+function Offered({ orderId, keys = 'Ctrl+Y', className, isUnpaid, onLateFailure }: PaymentLinkProps) {
   const payments = usePayments()
   const mail = useOrderMail(orderId)
   const timeZone = useTimeZone()
   const link = payments?.links.find(one => one.orderId === orderId)
+  const [hadLink, setHadLink] = useState(false)
+  if (link && !hadLink) setHadLink(true)
   const isSimulation = payments?.mode === 'simulation'
   const address = readableAddress(mail?.messages[0]?.address)
   const sentAt = useRef(Number.NEGATIVE_INFINITY)
@@ -82,6 +86,11 @@ function Offered({ orderId, keys = 'Ctrl+Y', className, onLateFailure }: Payment
             {address && <bdi className="block text-ink-soft text-meta">{address}</bdi>}
           </span>
           <CopyButton text={link.url} label={text.copy} done={text.copied} />
+        </p>
+      )}
+      {hadLink && !link && isUnpaid && (
+        <p role="status" className="text-warn">
+          {text.ended}
         </p>
       )}
       {isAsking ? (

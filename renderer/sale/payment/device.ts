@@ -133,6 +133,8 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
         ...(device().kind === 'driven' && { next: tillText.tender.refundDueDriven(inHand) }),
         ...(device().kind === 'reader' && { next: tillText.tender.refundDueReader(inHand) }),
       })
+    else if (order.steps?.at(-1)?.action === 'paid-back')
+      notify({ tone: 'warn', ...tillText.tender.refunded(number, inHand) })
     else if (status === 'reserved') notify({ tone: 'warn', ...tillText.tender.stillReserved(number, inHand) })
     else notify(withHoldAgain({ tone: 'warn', ...tillText.tender.letGo(number, inHand) }, lines))
   }

@@ -114,7 +114,7 @@ export const cardTerminalText: Catalogue['cardTerminalText'] = {
     password: 'Kassenpasswort',
     passwordHint: 'Sechs Ziffern, vom Anbieter des Terminals.',
     badPassword: 'Geben Sie sechs Ziffern ein.',
-    printsAtTill: 'Seine Belege am Drucker dieser Kasse drucken',
+    printsAtTill: 'Kartenbelege am Drucker dieser Kasse drucken',
     test: 'Testen',
     ready: deviceId => `Terminal ${deviceId} antwortet und nimmt diese Kasse an.`,
   },

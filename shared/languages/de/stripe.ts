@@ -36,7 +36,7 @@ export const stripeText: Catalogue['stripeText'] = {
     createTest:
       'Öffnen Sie in Ihrer Stripe-Sandbox „API-Schlüssel“ und erstellen Sie einen eingeschränkten Schlüssel mit diesen Berechtigungen:',
     label: 'Eingeschränkter Schlüssel',
-    hint: 'Der Schlüssel bleibt auf dieser Kasse und wird nie wieder angezeigt. Fügen Sie an jeder Kasse, die Stripe nutzt, einen ein.',
+    hint: 'Der Schlüssel bleibt auf dieser Kasse und wird nie wieder angezeigt. Jede Kasse, die Stripe nutzt, braucht einen Schlüssel.',
     save: 'Schlüssel prüfen und speichern',
     saved: 'Der Schlüssel hat alle Berechtigungen und wurde gespeichert.',
   },
@@ -44,7 +44,9 @@ export const stripeText: Catalogue['stripeText'] = {
     title: 'Zahlungslink',
     send: 'Zahlungslink senden',
     again: 'Link erneut senden',
-    open: (amount, when) => `Zahlungslink über ${amount} · gesendet ${when}`,
+    open: (amount, when) => `Zahlungslink über ${amount} · erstellt ${when}`,
+    ended:
+      'Der Zahlungslink gilt nicht mehr, weil der Auftrag geändert wurde oder abgelaufen ist. Senden Sie einen neuen.',
     copy: 'Zahlungslink kopieren',
     copied: 'Link kopiert',
     simulation: 'Simulation',

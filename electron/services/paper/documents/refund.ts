@@ -126,7 +126,11 @@ export function refundPaper(order: Order, venue: DocumentVenue, receipt?: string
     ],
     total: { name: isDonated ? text.leftAsDonation : text.refundTotal, amount },
     taxes: isDonated ? [] : included,
-    ...(isDonated ? { settlement: [] } : { toSign: text.customerSigns }),
+    ...(isDonated
+      ? { settlement: [] }
+      : last.stripe && last.method === 'card'
+        ? {}
+        : { toSign: text.customerSigns }),
     closing: last.reason ?? (isDonated ? text.plainThanks : ''),
   }
 }

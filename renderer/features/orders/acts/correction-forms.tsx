@@ -4,7 +4,9 @@ import { isLateCorrection } from '#shared/orders/way-back'
 import { handedMinor, movedMinor } from '#shared/selling/cash'
 import { useSupervisor } from '../../../stores/approvals'
 import { useAcceptedMethods } from '../../../stores/own-methods'
+import { useTerminal } from '../../../stores/terminal'
 import { terminal } from '../../../transport'
+import { Callout } from '../../../ui/banner'
 import { TextField } from '../../../ui/field'
 import { Money } from '../../../ui/money'
 import { amountText, commonText, formatMoney, named } from '../../../ui/text'
@@ -31,7 +33,10 @@ export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormP
   )
   const [chosen, choose] = useState<string>()
   const to = others.find(method => method === chosen) ?? others[0] ?? 'cash'
-  const asked = ownMethods.find(({ method }) => method === to)?.reference
+  // This till records every payment that its own device takes, so the card must have been charged on another terminal.
+  const hasDevice = useTerminal(({ welcome }) => ['driven', 'reader'].includes(welcome?.cardDevice ?? ''))
+  const slip = to === 'card' && hasDevice ? { label: ordersText.otherTerminal, isRequired: true } : undefined
+  const asked = slip ?? ownMethods.find(({ method }) => method === to)?.reference
   const [typed, setTyped] = useState('')
   const reference = (asked && typed.trim()) || undefined
   const isPast = payment !== undefined && nowMs - Date.parse(payment.at) > limits.voidWithinMs
@@ -96,6 +101,7 @@ export function CorrectForm({ view: { order, limits }, busy, onLeave }: ActFormP
           commonText.inSentence(methodLabel(to)),
         )}
       </p>
+      {to === 'card' && <Callout tone="warn" title={ordersText.chargesNoCard} />}
     </Form>
   )
 }

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { Link } from 'wouter'
+import { windowSeller } from '#shared/audience/seller'
 import { linesLost, unplaced } from '#shared/cancelling/called-off'
 import { amountOf } from '#shared/drawers/figures'
 import { scannedPaper, seatOnPaper } from '#shared/moves/moved-tickets'
@@ -162,7 +163,14 @@ export function ChangedElsewhere({ view: { order, people } }: { view: OrderView 
   const { action, by, terminalId } = news
   const what = ordersText.what[action] ?? ordersText.otherStep
   return (
-    <Callout tone="warn" title={ordersText.changedElsewhere(what, people[by] ?? by, terminalId)}>
+    <Callout
+      tone="warn"
+      title={
+        by === windowSeller
+          ? ordersText.changedByCustomer(what)
+          : ordersText.changedElsewhere(what, people[by] ?? by, terminalId)
+      }
+    >
       <Button kind="quiet" size="small" className="-ml-2.5" onClick={() => setNews(undefined)}>
         {ordersText.tidy}
       </Button>

@@ -130,9 +130,7 @@ function PaymentRow({ payment, currency }: { payment: Payment; currency: string 
     payment.isCreditTakenBack ? ordersText.credit.takenBack : payment.isDeposit && ordersText.deposit.name,
     change > 0 && ordersText.tendered(handedMinor(payment), change, currency),
     cardLastFour && ordersText.lastFour(cardLastFour),
-    reference,
-    receipt,
-    state,
+    ...(payment.stripe ? [receipt, state, reference] : [reference, receipt, state]),
   ]
   return (
     <Row

@@ -51,7 +51,7 @@ export function Timeline({ view }: { view: OrderView }) {
                     {line}
                   </p>
                 ))}
-                <p className="text-ink-faint text-meta">{whoOf(happening)}</p>
+                <p className="text-ink-faint text-meta">{whoOf(happening, view)}</p>
               </div>
               <time dateTime={happening.at} className="text-right text-ink-faint text-meta">
                 {isTimed && clockTime(happening.at, timeZone)}
@@ -81,9 +81,11 @@ function titleOf(
 }
 
 /** When a till recovers or releases an order automatically, it acts under its own id. */
-function whoOf({ what, who, terminalId }: TimelineItem): string {
-  if (who === terminalId) return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
-  return terminalId && originOf({ terminalId }).till ? ordersText.by(who, terminalId) : who
+function whoOf({ what, who, terminalId }: TimelineItem, { hosts = {} }: OrderView): string {
+  const till = hosts[terminalId ?? ''] ?? terminalId
+  if (who === terminalId || who === till)
+    return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself
+  return till && originOf({ terminalId: till }).till ? ordersText.by(who, till) : who
 }
 
 function toneOf({ what }: TimelineItem): Tone {

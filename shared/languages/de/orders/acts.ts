@@ -170,6 +170,9 @@ export const actsText = {
   confirmBeforeShop: 'Wenn Sie es hier auszahlen: erst bestätigen, dann zahlen. Der Webshop erfährt davon.',
   countsHere: 'Es zählt für diese Kasse. Wer das Terminal einer anderen Kasse nutzt, bestätigt dort.',
   correctTo: (minor, currency, from, to) => `${formatMoney(minor, currency)}: als ${to} statt ${from} buchen`,
+  chargesNoCard:
+    'Das korrigiert nur die Buchung und belastet keine Karte. Um stattdessen eine Karte zu nehmen, stornieren Sie den Verkauf und verkaufen Sie neu.',
+  otherTerminal: 'Referenz auf dem Kartenbeleg',
   which: 'Welche Zahlung',
   reallyReceived: 'Tatsächlich erhalten',
   typedBefore: (minor, changeMinor, currency) =>

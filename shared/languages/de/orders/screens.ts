@@ -94,6 +94,7 @@ export const ordersText: Catalogue['ordersText'] = {
   by: (name, terminalId) => `${name} an ${terminalId}`,
   reservedUntil: when => `reserviert bis ${when}`,
   dueOn: when => `fällig ${when}`,
+  changedByCustomer: what => `Der Auftrag wurde gerade per Selbstbedienung geändert: ${what}.`,
   changedElsewhere: (what, who, where) => `${what}, gerade eben von ${who} an ${where}.`,
   ticketsTitle: 'Tickets',
   choose: name => `${name} wählen`,

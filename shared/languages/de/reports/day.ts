@@ -176,7 +176,10 @@ export const dayPageText: Catalogue['dayPageText'] = {
     later: sum => `${sum} nach der Zählung, nicht verglichen`,
     none: 'Niemand hat mit Karte bezahlt.',
   },
-  withoutShift: { title: 'Ohne Schicht: Einnahmen minus Auszahlungen', none: 'Nichts.' },
+  withoutShift: {
+    title: 'Online, am Automaten oder ohne Schicht: Einnahmen minus Auszahlungen',
+    none: 'Nichts.',
+  },
   movements: {
     doubt: (z, sum) =>
       `Z-Bericht ${z} ist freigegeben. Ohne diese Korrektur ändert sich seine Differenz um ${sum}. Zurückbuchen?`,

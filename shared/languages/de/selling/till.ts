@@ -91,7 +91,12 @@ export const tillText: Catalogue['tillText'] = {
       what: `${formatMoney(minor, currency)} müssen auf die Karte zurück: ${number} ist als „zu erstatten“ markiert.`,
       next: `${handBack(inHand)}Erstatten Sie am Kartenterminal, und bestätigen Sie es dann oben.`,
     }),
-    refundDueReader: inHand => `${handBack(inHand)}Erstatten Sie es auf der Seite des Auftrags.`,
+    refundDueReader: inHand =>
+      `${handBack(inHand)}Erstatten Sie die Kartenzahlung auf der Seite des Auftrags.`,
+    refunded: (number, inHand) => ({
+      what: `${number} wurde nicht abgeschlossen.`,
+      next: `${handBack(inHand)}Die Kartenzahlung wurde erstattet.`,
+    }),
     refundDueDriven: inHand =>
       `${handBack(inHand)}Die Leitung zahlt es auf der Seite des Auftrags aus; die Kasse bietet dann die Erstattung auf die Karte an.`,
   },

@@ -177,6 +177,9 @@ export const actsText = {
     'The refund is recorded against this till. If you use another till’s card terminal, confirm the refund at that till.',
   correctTo: (minor: number, currency: string, from: string, to: string) =>
     `${formatMoney(minor, currency)}: change from ${from} to ${to}`,
+  chargesNoCard:
+    'This corrects the record and does not charge a card. To take a card instead, void the sale and sell it again.',
+  otherTerminal: 'Reference on the card receipt',
   which: 'Payment to correct',
   reallyReceived: 'Cash actually received',
   typedBefore: (minor: number, changeMinor: number, currency: string) =>

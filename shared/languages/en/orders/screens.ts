@@ -99,6 +99,7 @@ export const ordersText = {
   by: (name: string, terminalId: string) => `${name} at ${terminalId}`,
   reservedUntil: (when: string) => `held until ${when}`,
   dueOn: (when: string) => `due ${when}`,
+  changedByCustomer: (what: string) => `The customer has just updated this order: ${what}.`,
   changedElsewhere: (what: string, who: string, where: string) =>
     `${who} has just updated this order at ${where}: ${what}.`,
   ticketsTitle: 'Tickets',

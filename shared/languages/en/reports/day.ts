@@ -184,7 +184,10 @@ export const dayPageText = {
     later: (sum: string) => `${sum} after the count, not compared`,
     none: 'No card payments.',
   },
-  withoutShift: { title: 'Net payments outside a shift', none: 'No payments outside a shift.' },
+  withoutShift: {
+    title: 'Net payments online, at a kiosk or outside a shift',
+    none: 'No payments outside a shift.',
+  },
   movements: {
     doubt: (z: number, sum: string) =>
       `Z report ${z} is approved. Reversing this correction changes its difference by ${sum}. Reverse it?`,

@@ -95,7 +95,11 @@ export const tillText = {
       what: `${formatMoney(dueMinor, currency)} must be refunded to the card for ${number}.`,
       next: `${handBack(inHand)}Refund the card payment on the card terminal, then confirm it at the top of the screen.`,
     }),
-    refundDueReader: (inHand?: string) => `${handBack(inHand)}Refund it from the order page.`,
+    refundDueReader: (inHand?: string) => `${handBack(inHand)}Refund the card from the order page.`,
+    refunded: (number: string, inHand?: string) => ({
+      what: `${number} was not completed.`,
+      next: `${handBack(inHand)}The card payment has been refunded.`,
+    }),
     refundDueDriven: (inHand?: string) =>
       `${handBack(inHand)}A manager can refund it from the order page. The till will then offer to send the refund to the card.`,
   },

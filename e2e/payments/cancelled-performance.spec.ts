@@ -42,7 +42,11 @@ test('in the demo, a cancelled performance refunds its link payments after one c
   await page.getByRole('button', { name: 'Refund to the cards' }).click()
   await expect(main.getByRole('button', { name: 'Refund Stripe payments…' })).toBeHidden()
 
+  // Without a mail server, someone has to write to the address that the link went to.
   await page.reload()
+  await expect(main).toContainText('Settled€18.00')
+  await page.keyboard.press('Alt+t')
+  await expect(main).toContainText('quigley@example.test')
   await orders.open()
   await orders.openOrder(number)
   await expect(orders.timeline).toContainText('Refund paid')

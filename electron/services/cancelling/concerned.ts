@@ -43,9 +43,15 @@ const searchLastsMs = 10 * 60_000
 /** When each order's email about the cancellation or new date is sent. `Infinity` if the email might never be sent. */
 export type MailTimes = (event: Event, orders: readonly Order[]) => Promise<Map<string, number>>
 
+/** The addresses that were entered for these orders themselves, such as for a payment link. */
+export type OrderAddresses = (
+  orderIds: readonly string[],
+) => Promise<ReadonlyMap<string, { address?: string | undefined }>>
+
 export function createConcerned(
   parts: CancellationDependencies,
   mailTimes: MailTimes,
+  addressesOf: OrderAddresses,
 ): (asked: { eventId: string }) => Promise<Concerned> {
   const { connection, replica, orders, clock } = parts
   const searches = new Map<string, { of: string; atMs: number; orderIds: Promise<string[]> }>()
@@ -88,12 +94,17 @@ export function createConcerned(
       order.blankOf === eventId &&
       order.lines.length === 0 &&
       order.rebooked?.some(rebooking => listedIds.has(rebooking.orderId))
+    const entered = await addressesOf(parties.flatMap(({ order, email }) => (email ? [] : order.orderId)))
     const rows = await Promise.all(
       parties
         .filter(party => !isSeatedHere(party))
         .map(async party =>
           rowOf(
-            { ...party, order: await asFirstPaid(connection, party.order) },
+            {
+              ...party,
+              email: party.email ?? entered.get(party.order.orderId)?.address,
+              order: await asFirstPaid(connection, party.order),
+            },
             event,
             shopToPay(replica.state, party.order),
             endedIds,

@@ -5,7 +5,7 @@ import { owedIn } from '#shared/orders/gift-credit'
 import { readOrders } from '../orders'
 import type { Approved } from '../selling'
 import { markRung } from './calls'
-import { createConcerned, type MailTimes } from './concerned'
+import { createConcerned, type MailTimes, type OrderAddresses } from './concerned'
 import { type CancellationDependencies, readEvent } from './parts'
 import { checkDate, postpone } from './postponing'
 import { otherDates, rebook } from './rebooking'
@@ -16,18 +16,27 @@ export type AfterRebooking = (by: Approved, made: { orderId: string; earlierId: 
 export interface Cancelling extends Service<'cancelling', ProcedureName<'cancelling'>, Approved> {
   /** Lets the telephone list find out which customers will get an email in time. */
   askForMailTimes(ask: MailTimes): void
+  askForAddresses(ask: OrderAddresses): void
   onRebooked(listener: AfterRebooking): void
 }
 
 export function createCancelling(parts: CancellationDependencies): Cancelling {
   let mailTimes: MailTimes = async () => new Map()
+  let addressesOf: OrderAddresses = async () => new Map()
   const afterRebooking: AfterRebooking[] = []
   const { connection, selling } = parts
   return {
     askForMailTimes(ask) {
       mailTimes = ask
     },
-    concerned: createConcerned(parts, (event, orders) => mailTimes(event, orders)),
+    askForAddresses(ask) {
+      addressesOf = ask
+    },
+    concerned: createConcerned(
+      parts,
+      (event, orders) => mailTimes(event, orders),
+      orderIds => addressesOf(orderIds),
+    ),
     checkDate: asked => checkDate(parts, asked),
     postpone: (by, step) => postpone(parts, by, step),
     markRung: (by, step) => markRung(parts, by, step),

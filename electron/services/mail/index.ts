@@ -9,7 +9,7 @@ import { readOrder } from '../orders'
 import type { PrintService } from '../paper'
 import type { OnHostedDone, SellingService } from '../selling'
 import { mailChangedOrders } from './changed-orders'
-import { typedAddressOf } from './order-address'
+import { typedAddressOf, typedMailsOf } from './order-address'
 import { readerOf } from './readers'
 import { sendOrder } from './send-order'
 import { createMail } from './service'
@@ -41,7 +41,7 @@ export { letterParts } from './letter-parts'
 export { addressOfOrder, envelopeFor, hasBounced, orderMailFor, typedMailsOf } from './order-address'
 export { type EmailContent, type MailRecipient, type MailTemplate, mailKind } from './outbox'
 export { addressFromShop, readerOf } from './readers'
-export { sendOrder, sendOrders } from './send-order'
+export { dropLinkMails, sendOrder, sendOrders } from './send-order'
 export type { MailService } from './service'
 
 export const mailCapability = capability({
@@ -54,6 +54,7 @@ export const mailCapability = capability({
       secrets: SecretStore | undefined
     },
   ) {
+    terminal.cancelling.askForAddresses(orderIds => typedMailsOf(terminal.connection, orderIds))
     terminal.cancelling.onRebooked(mailOtherDate(terminal))
     for (const subscribe of [terminal.selling.onDone, terminal.onHostedDone])
       subscribe(mailChangedOrders(terminal))

@@ -3,7 +3,7 @@ import { getPrefix, rangeAt } from '../../cluster/etcd/txn'
 import { keyspace, type StoredMail } from '../../data/keyspace'
 import { settingOf, toldState } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
-import { mailedOrder } from './order-mail'
+import { carriesLink, mailedOrder } from './order-mail'
 import { type OutlookSources, readStop } from './outlook'
 import { readerOf } from './readers'
 import { indexed, mailAbout, readMail } from './store'
@@ -76,7 +76,7 @@ async function rowOf(sources: MailListDependencies, message: StoredMail): Promis
   return {
     about,
     mailId,
-    kind,
+    kind: carriesLink(message) ? 'payment-link' : kind,
     state,
     queuedAt,
     changedAt,

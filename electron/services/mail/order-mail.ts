@@ -12,3 +12,6 @@ export const orderMail = mailKind(
     hasLink: z.boolean().optional(),
   }),
 )
+
+export const carriesLink = ({ data }: { data: unknown }): boolean =>
+  Reflect.get(Object(data), 'hasLink') === true

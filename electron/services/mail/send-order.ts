@@ -4,14 +4,14 @@ import { mailedPapers } from '#shared/mail/mail'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order } from '#shared/orders/order'
 import { absent } from '../../cluster/etcd/txn'
-import { keyspace, mailKey, type StoredMail } from '../../data/keyspace'
+import { keyspace, mailKey } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor, AuditLogEntry } from '../../terminal/audit-log'
 import { hostOf } from '../../terminal/hosted'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import { isInDoubt, papersMailed } from './order-address'
-import { orderMail } from './order-mail'
+import { carriesLink, orderMail } from './order-mail'
 import { readerOf } from './readers'
 import { changeMail, ended, settled } from './store'
 
@@ -83,7 +83,16 @@ async function queueTogether(
   else if (messages.length > 1) for (const message of messages) await queueTogether(options, [message])
 }
 
-const carriesLink = ({ data }: StoredMail): boolean => Reflect.get(Object(data), 'hasLink') === true
+/** Drops a paid order's unsent emails that ask for payment. */
+export async function dropLinkMails(
+  { connection, clock }: OrderMailDependencies,
+  orderId: string,
+): Promise<void> {
+  for (const one of (await papersMailed(connection, orderId)).filter(carriesLink))
+    await changeMail(connection, mailKey(one), now =>
+      now.state === 'waiting' ? ended(now, 'dropped', clock.now(), { cause: 'outdated' }) : undefined,
+    )
+}
 
 type OrderMailMessage = NonNullable<Awaited<ReturnType<typeof messageFor>>>
 

@@ -115,7 +115,7 @@ describe('a payment link', () => {
       if (letter) sent.push(`${address}: ${letter.subject.slice(0, 12)}`)
     }
     expect(sent).toEqual(['right@example.test: Your tickets'])
-    expect((await shop.stored(keyspace.mail)).filter(({ state }) => state === 'dropped')).toHaveLength(1)
+    expect((await shop.stored(keyspace.mail)).filter(({ state }) => state === 'dropped')).toHaveLength(2)
   })
 
   it('keeps an overdue reservation until Stripe has been asked', async () => {

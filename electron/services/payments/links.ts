@@ -12,7 +12,7 @@ import { keyspace } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
 import type { Actor } from '../../terminal/audit-log'
 import { reservationClockMs } from '../../terminal/trusted-date'
-import { addressOfOrder, orderMailFor, readerOf, sendOrder } from '../mail'
+import { addressOfOrder, dropLinkMails, orderMailFor, readerOf, sendOrder } from '../mail'
 import { readOrder } from '../orders'
 import { listAll, unlessMissing, unlessRejected, venueMarkOf } from '../stripe'
 import { canBePaid } from './online-payment'
@@ -94,6 +94,7 @@ export const reviewLink = (parts: PaymentParts, orderId: string): Promise<void> 
     const intentIds = await close(parts, request)
     for (const intentId of intentIds) await reconcile(parts, intentId)
     const order = await findOrder(parts, orderId)
+    if (order && restMinor(order) === 0) await dropLinkMails(parts, orderId)
     if (intentIds.length === 0 || !isPayable(parts, order, request) || order.status === 'paying')
       return void (await parts.connection.txn({ compare: [isUnchanged], success: [remove(isUnchanged.key)] }))
     const next = await createLink(parts, order, newId())

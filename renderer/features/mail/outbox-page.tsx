@@ -103,7 +103,7 @@ function About({ message: { order, kind } }: { message: MailRow }) {
       href={orderPath(order.orderId)}
       className="text-ink-soft underline underline-offset-2 hover:text-ink"
     >
-      {text.order(order.number)}
+      {kind === 'payment-link' ? `${kinds[kind]} · ${order.number}` : text.order(order.number)}
     </Link>
   )
 }

@@ -82,6 +82,8 @@ export const mailText: Catalogue['mailText'] = {
       news: 'Benachrichtigung',
       'later-news': 'Benachrichtigung',
       offer: 'Angebot von der Warteliste',
+      'payment-link': 'Zahlungslink',
+      'payment-not-taken': 'Karte nicht belastet',
       'organiser-page': 'Seite für Veranstalter',
     },
     read: 'Lesen',

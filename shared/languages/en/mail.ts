@@ -88,6 +88,8 @@ export const mailText = {
       news: 'Notification',
       'later-news': 'Notification',
       offer: 'Waiting list offer',
+      'payment-link': 'Payment link',
+      'payment-not-taken': 'Card not charged',
       'organiser-page': 'Promoter’s sales figures',
     },
     read: 'View',

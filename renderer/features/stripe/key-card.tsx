@@ -32,7 +32,10 @@ export function KeyCard({ setup, onChanged }: { setup: StripeSetup; onChanged():
     <Card title={setup.keptBy ? text.replace : text.title}>
       <form className="grid gap-3 p-4" onSubmit={submit}>
         <p>{setup.isPractice ? text.createTest : text.create}</p>
-        <ul lang="en" className="select-text columns-2 rounded-control bg-sunken px-3 py-2 font-mono text-meta">
+        <ul
+          lang="en"
+          className="select-text columns-2 rounded-control bg-sunken px-3 py-2 font-mono text-meta"
+        >
           {Object.values(permissionNames).map(name => (
             <li key={name}>{name}</li>
           ))}

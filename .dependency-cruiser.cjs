@@ -185,7 +185,7 @@ const capabilityOrder = {
     ...['events', 'moves', 'house-seats', 'cancelling', 'demo', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting', 'accounts', 'payments', 'payment-test'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
-    ...['promoters', 'audience', 'api'],
+    ...['promoters', 'audience', 'shop', 'api'],
     ...['pick-ups', 'packs', 'seasons', 'donors'],
   ],
   'renderer/features': [

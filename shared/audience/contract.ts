@@ -124,6 +124,8 @@ const order = z.object({
 })
 export type CustomerOrder = z.infer<typeof order>
 
+export { basket as customerBasket, order as customerOrder }
+
 const profile = z.object({
   name: z.string(),
   nameParts: nameParts.optional(),

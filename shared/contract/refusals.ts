@@ -14,6 +14,7 @@ import { paperRefusals } from '../paper/refusals'
 import { reportRefusals } from '../reports/refusals'
 import { seasonRefusals } from '../seasons/refusals'
 import { sellingRefusals } from '../selling/refusals'
+import { shopRefusals } from '../shop/refusals'
 import { stripeRefusals } from '../stripe/refusals'
 import { accessRefusals } from '../users/refusals'
 import { waitingRefusals } from '../waiting/refusals'
@@ -43,6 +44,7 @@ export const refusals = {
   ...waitingRefusals,
   ...seasonRefusals,
   ...stripeRefusals,
+  ...shopRefusals,
 }
 
 export type RefusalCode = keyof typeof refusals

@@ -8,7 +8,7 @@ export const purposes = ['newsletter', 'post', 'telephone', 'presenters'] as con
 export type ConsentPurpose = (typeof purposes)[number]
 
 /** How the customer gave or refused consent. */
-export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program'] as const
+export const consentSources = ['counter', 'telephone', 'letter', 'window', 'program', 'shop'] as const
 export type ConsentSource = (typeof consentSources)[number]
 
 export const consent = z.looseObject({

@@ -63,6 +63,9 @@ export const event = z.looseObject({
   currency,
   salesFrom: instant.optional(),
   salesUntil: instant.optional(),
+  /** The online shop's own opening and closing times (from format version 6). See `asSoldOnline`. */
+  onlineFrom: instant.optional(),
+  onlineUntil: instant.optional(),
   cancellation: cancellation.optional(),
   /** The start time before the last change, and how often it has changed since the event was a draft. */
   rescheduled: z.looseObject({ from: instant, times: z.number().int().min(1) }).optional(),

@@ -10,9 +10,13 @@ const ofOrder = { orderId: id, number: z.string(), amountMinor, currency, at: in
 export const paymentRequest = z.looseObject({
   ...ofOrder,
   requestId: id,
-  /** The id of the Payment Link. */
+  /** The id of the Payment Link, or of the Checkout Session if there is a `checkout`. */
   stripeId: z.string(),
   url: z.string(),
+  /** For an order from the online shop. A gift card pays `giftMinor` on top of the card's amount. */
+  checkout: z
+    .looseObject({ giftCode: z.string().optional(), giftMinor: amountMinor, wantsNewsletter: z.boolean() })
+    .optional(),
   /** The till that made the request, and so is the first to look after it. */
   terminalId: id,
 })

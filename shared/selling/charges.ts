@@ -19,6 +19,8 @@ import { feesOf } from '../orders/fees'
 import type { GoodsLine, Order, TicketLine } from '../orders/order'
 import { owedMinor, type PricedOrder, taxesOf, withPaidPrices } from '../orders/order-rules'
 
+import { shopSeller } from '../shop/seller'
+
 /** The tax included in every price: its printed name, and its rate in hundredths of a percent of the net price. */
 export const tax = z.looseObject({
   name: z.string().min(1).max(80),
@@ -69,7 +71,13 @@ export type SaleTerms = Pick<Order, 'channel' | 'taxExemption'>
 
 /** The channel of the sales that this user, the kiosk or an API key makes. */
 export const channelOf = (seller: string, isByPhone = false): Channel =>
-  seller === windowSeller ? 'kiosk' : keyNameOf(seller) ? 'online' : isByPhone ? 'phone' : 'counter'
+  seller === windowSeller
+    ? 'kiosk'
+    : seller === shopSeller || keyNameOf(seller)
+      ? 'online'
+      : isByPhone
+        ? 'phone'
+        : 'counter'
 
 const inCurrency = (code: string, one: Fee | undefined) => (one?.currency === code ? one : undefined)
 

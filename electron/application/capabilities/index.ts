@@ -32,6 +32,7 @@ import { reportsCapability } from '../../services/reports'
 import { seasonsCapability } from '../../services/seasons'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../../services/selling'
 import { settingsCapability } from '../../services/settings'
+import { shopCapability } from '../../services/shop'
 import { stripeCapability } from '../../services/stripe'
 import { tillsCapability } from '../../services/tills'
 import { usersCapability } from '../../services/users'
@@ -85,7 +86,7 @@ export const floors = [
     paymentsCapability,
     paymentTestCapability,
   ],
-  [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability],
+  [promotersCapability, leftOrdersCapability, audienceCapability, apiCapability, shopCapability],
   [pickUpsCapability, packsCapability, seasonsCapability, importsCapability, donorsCapability],
 ] as const
 

@@ -1,7 +1,8 @@
 import type { AnyContractProcedure } from '@orpc/contract'
 import { contract } from '#shared/contract/index'
-import { isRefusal, Refusal, type TakenPlace } from '#shared/contract/refusals'
+import { Refusal } from '#shared/contract/refusals'
 import type { Log } from '../../platform/logging/log'
+import { discreet } from '../../services/audience'
 import type { Origin } from '../../services/audience/service'
 import type { DomainRoutes } from '../../terminal/routes'
 import type { Services } from '../capabilities'
@@ -73,16 +74,4 @@ export function audiencePages(services: Services, log: Log): (guest: Origin) => 
   const options = { services: () => services }
   const router = { audience: audienceRoutes(createBase(options.services, log), options) }
   return guest => ({ router, openPage: () => openPage(() => {}, guest) })
-}
-
-/** A customer is told that a place is taken, but not by whom or why. */
-function discreet(error: unknown): unknown {
-  const bare = ({ eventId, areaId, slot, placeLabel }: TakenPlace): TakenPlace => {
-    return { eventId, areaId, slot, placeLabel, state: 'sale' }
-  }
-  if (isRefusal(error, 'SEAT_TAKEN')) return new Refusal('SEAT_TAKEN', { taken: error.data.taken.map(bare) })
-  if (isRefusal(error, 'HOLD_EXPIRED'))
-    return new Refusal('HOLD_EXPIRED', { ...error.data, gone: error.data.gone.map(bare) })
-  if (isRefusal(error, 'BASKET_TAKEN')) return new Refusal('HOLD_EXPIRED', { stillFree: [], gone: [] })
-  return error
 }

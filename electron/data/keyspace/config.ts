@@ -8,6 +8,7 @@ import { withPlainDomain } from '#shared/base/mail-address'
 import { currency } from '#shared/base/money'
 import { region } from '#shared/base/region'
 import { venueLanguages } from '#shared/base/venue-languages'
+import { branding } from '#shared/branding/branding'
 import { article } from '#shared/codes/goods-contract'
 import { retention } from '#shared/customers/profile'
 import { demoEdition } from '#shared/demo/edition'
@@ -22,6 +23,7 @@ import { ownMethod } from '#shared/orders/own-methods'
 import { packRules } from '#shared/packs/pack'
 import { targets } from '#shared/reports/targets'
 import { chargesByProduction, fee, isItemised, tax } from '#shared/selling/charges'
+import { accessCode, shopSettings } from '#shared/shop/settings'
 import { stripeTrouble } from '#shared/stripe/stripe'
 import { offerMinutes } from '#shared/waiting/entry'
 import { type Aggregate, aggregate, type Format } from './aggregate'
@@ -330,6 +332,27 @@ export const config = {
     training: 'none',
     comesBack: 'alone',
     since: '0.12.0',
+  }),
+  shop: setting('shop', shopSettings.loose(), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.12.0',
+    version: formatVersions.entries,
+  }),
+  accessCodes: setting('access-codes', z.looseObject({ accessCodes: z.array(accessCode.loose()).max(200) }), {
+    secrets: ['accessCodes'],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.12.0',
+    version: formatVersions.entries,
+  }),
+  branding: setting('branding', branding.loose(), {
+    secrets: [],
+    training: 'none',
+    comesBack: 'alone',
+    since: '0.12.0',
+    version: formatVersions.entries,
   }),
   /** The kiosk's public URL for customers, without a trailing slash. */
   publicAddress: setting('public-address', z.looseObject({ url: z.string() }), {

@@ -17,6 +17,7 @@ const common = {
 
 export const paymentRequest = aggregate('payment-request', ['orderId'], payments.paymentRequest, {
   ...common,
+  secrets: ['giftCode'],
   repeats: ['orderId'],
 })
 

@@ -40,7 +40,7 @@ export {
   venueCurrency,
   venueFormatVersion,
 } from './venue-settings'
-export { capacityOf, eventRow, listedEvent, summarise, venueOf } from './views'
+export { capacityOf, eventRow, inventoryView, listedEvent, summarise, venueOf } from './views'
 
 /** How long an inventory with no viewers is kept up to date, so that a returning page can resume. */
 const idleInventoryMs = 60_000

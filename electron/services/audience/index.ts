@@ -5,7 +5,14 @@ import { keepWindow } from './keep-window'
 import { createLeftOrders } from './left-orders'
 import type { KioskDependencies } from './parts'
 
+export { discreet } from './discreet'
+export { shownOrder } from './orders'
 export { handOut, wasHandedOut } from './pickups'
+export { requireListed } from './programme'
+export { withDoorCodes } from './purchases'
+export { shownBasket, shownInventory } from './shown'
+export { Visit } from './visit'
+export { visitBaskets } from './visit-baskets'
 
 /** The staff-facing side of the kiosk. */
 export const leftOrdersCapability = capability({

@@ -40,7 +40,11 @@ const nextStartMs = (order: CustomerOrder) =>
   Math.min(Number.MAX_SAFE_INTEGER, ...comingIn(order).map(({ start }) => Date.parse(start)))
 
 /** A phone shows the same tickets that an email would contain. */
-function withDoorCodes({ paper }: KioskDependencies, order: Order, shown: CustomerOrder): CustomerOrder {
+export function withDoorCodes(
+  { paper }: Pick<KioskDependencies, 'paper'>,
+  order: Order,
+  shown: CustomerOrder,
+): CustomerOrder {
   const coming = hasValidTickets(order) ? comingIn(shown).map(({ eventId }) => eventId) : []
   if (coming.length === 0) return shown
   const coded = paper.codedTickets(order).filter(({ eventId }) => coming.includes(eventId))

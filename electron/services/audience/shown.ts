@@ -78,11 +78,16 @@ export function shownTickets(
   }))
 }
 
-export function shownBasket(basket: Basket, charges: Charges): CustomerBasket {
-  const bill = charged({ ...basket, discounts: [], channel: 'kiosk' }, charges)
+export function shownBasket(
+  basket: Basket,
+  charges: Charges,
+  terms: Pick<Order, 'channel' | 'discounts'> = { discounts: [], channel: 'kiosk' },
+): CustomerBasket {
+  const bill = charged({ ...basket, ...terms }, charges)
   return {
     ...basket,
     lines: shownTickets(bill),
+    totalMinor: bill.totalMinor,
     feeMinor: sum(bill.fees.map(({ amountMinor }) => amountMinor)),
     addedTaxes: addedTaxesIn(bill),
   }

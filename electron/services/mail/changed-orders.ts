@@ -6,6 +6,7 @@ import { catalogueFor } from '#shared/languages/all'
 import type { Order, OrderStep } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { shopSeller } from '#shared/shop/seller'
 import { settingOf } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
@@ -19,9 +20,12 @@ import { type MailTemplate, mailKind } from './outbox'
 const replacedMail = mailKind('tickets-replaced', mailedOrder.extend({ hasTickets: z.boolean() }))
 const releasedMail = mailKind('reservation-released', mailedOrder)
 
-/** No email is needed if the customer cancelled the reservation at the kiosk, or if a waiting-list offer ended. */
+/** No email is needed if the customer cancelled the reservation at the kiosk or online, or if a waiting-list offer ended. */
 const isReleasedByVenue = ({ action, by, operationId }: OrderStep) =>
-  isAction(action, 'reservation-let-go') && by !== windowSeller && !operationId.startsWith('offer-ended.')
+  isAction(action, 'reservation-let-go') &&
+  by !== windowSeller &&
+  by !== shopSeller &&
+  !operationId.startsWith('offer-ended.')
 
 /** Emails an order's customer after a step that invalidates their tickets or releases their reservation. */
 export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'clock' | 'log'>) {

@@ -1,4 +1,4 @@
-import { createHmac, randomBytes } from 'node:crypto'
+import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import { textOf } from '#shared/codes/ticket-code'
 import type { Order } from '#shared/orders/order'
 import { absent, put } from '../../cluster/etcd/txn'
@@ -31,4 +31,20 @@ export function collectCode({ replica }: Uses<'replica'>, { number, orderId }: O
   const { collectSecret } = found(settingOf(replica.state, 'collectSecret'), 'record', setting.key())
   const digest = createHmac('sha256', collectSecret).update(orderId).digest()
   return `${number}-${textOf(digest.subarray(0, endBytes))}`
+}
+
+const signatureBytes = 16
+
+/** The order's id with a 128-bit signature. Whoever has it can see the order and its tickets in the online shop. */
+export function orderToken({ replica }: Uses<'replica'>, orderId: string): string {
+  const { collectSecret } = found(settingOf(replica.state, 'collectSecret'), 'record', setting.key())
+  const digest = createHmac('sha256', collectSecret).update(`order page ${orderId}`).digest()
+  return `${orderId}~${digest.subarray(0, signatureBytes).toString('hex')}`
+}
+
+/** @returns undefined unless the signature is right */
+export function orderIdOfToken(sources: Uses<'replica'>, token: string): string | undefined {
+  const [orderId = ''] = token.split('~')
+  const [given, right] = [Buffer.from(token), Buffer.from(orderToken(sources, orderId))]
+  return given.length === right.length && timingSafeEqual(given, right) ? orderId : undefined
 }

@@ -3,7 +3,7 @@ import { createOrders } from './service'
 
 export { otherDatesOf } from './called-off'
 export { followSteps } from './changed-lately'
-export { collectCode, ensureCollectSecret } from './collect-code'
+export { collectCode, ensureCollectSecret, orderIdOfToken, orderToken } from './collect-code'
 export {
   admittedBetween,
   cameOf,

@@ -4,7 +4,8 @@ import { settingOf } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import { changeStatus, listAll } from '../stripe'
 import { reviewLink } from './links'
-import type { PaymentParts } from './parts'
+import { paymentFor } from './online-payment'
+import { findOrder, type PaymentParts } from './parts'
 import { reconcile } from './reconcile'
 
 const types = [
@@ -24,6 +25,8 @@ const daySeconds = 86_400
 const overlapSeconds = 600
 /** Stripe keeps events for 30 days. */
 const eventsTrustedMs = 25 * daySeconds * 1_000
+
+const intentsAtOnce = 8
 
 type Subject = Stripe.PaymentIntent | Stripe.Refund | Stripe.Dispute
 interface Change {
@@ -59,7 +62,16 @@ export function followEvents(parts: PaymentParts): () => Promise<void> {
     return [...changes, ...subjects.map(subject => ({ id: subject.id, created: 0, subject }))]
   }
 
+  /** Most events only report a payment that a till has already captured and recorded, so they need no further request. */
+  async function isRecorded(intentId: string, changes: readonly Change[]): Promise<boolean> {
+    const intents = changes.flatMap(({ subject }) => (subject.object === 'payment_intent' ? subject : []))
+    const captured = intents.find(one => one.status === 'succeeded' && one.amount_received === one.amount)
+    if (!captured || intents.length < changes.length) return false
+    return paymentFor(await findOrder(parts, captured.metadata.order), intentId)?.status === 'captured'
+  }
+
   async function handle(intentId: string, changes: readonly Change[]): Promise<void> {
+    if (await isRecorded(intentId, changes)) return
     await reconcile(parts, intentId)
     const online = changes.find(({ subject }) => subject.metadata?.request)?.subject.metadata?.order
     if (online) await reviewLink(parts, online)
@@ -77,18 +89,22 @@ export function followEvents(parts: PaymentParts): () => Promise<void> {
       if (!intentId) handled.add(change.id)
       else if (!handled.has(change.id)) byIntent.set(intentId, [...(byIntent.get(intentId) ?? []), change])
     }
-    for (const [intentId, own] of byIntent)
-      try {
-        await handle(intentId, own)
-        for (const { id } of own) handled.add(id)
-      } catch (err) {
-        // One payment must not hold up the others, but a failing connection would fail them all.
-        if (!isRefusal(err) || (isRefusal(err, 'STRIPE_FAILED') && err.data.why !== 'rejected')) throw err
-        log.info(
-          { 'event.action': 'payment-postponed', 'payment.id': intentId, err },
-          'a payment will be checked again',
-        )
-      }
+    const todo = byIntent.entries()
+    const workThrough = async () => {
+      for (const [intentId, own] of todo)
+        try {
+          await handle(intentId, own)
+          for (const { id } of own) handled.add(id)
+        } catch (err) {
+          // One payment must not hold up the others, but a failing connection would fail them all.
+          if (!isRefusal(err) || (isRefusal(err, 'STRIPE_FAILED') && err.data.why !== 'rejected')) throw err
+          log.info(
+            { 'event.action': 'payment-postponed', 'payment.id': intentId, err },
+            'a payment will be checked again',
+          )
+        }
+    }
+    await Promise.all(Array.from({ length: intentsAtOnce }, workThrough))
     const left = changes.find(({ id }) => !handled.has(id))
     if (handledIn !== replica.epoch || left?.created === 0)
       throw new Refusal('EDITED_MEANWHILE', { what: 'Stripe' })

@@ -7,13 +7,17 @@ import type { SellingService, Unattended } from '../selling'
 import type { StripeAccount } from '../stripe'
 import { dismissing } from './alerts'
 import { startBatch } from './batches'
+import { createCheckouts } from './checkouts'
 import { keepPayments } from './job'
 import { notTakenWriter } from './letter'
 import { emailLink, reviewLink } from './links'
 import { createTurns, type PaymentParts } from './parts'
 import { followState } from './state'
 
+export type { Checkouts } from './checkouts'
+
 type Needs = {
+  customers: PaymentParts['customers']
   stripe: StripeAccount
   selling: SellingService
   /** Training mode has neither of these. */
@@ -39,7 +43,11 @@ export const paymentsCapability = capability({
       dismiss: dismissing(parts),
     }
     const state = (_: unknown, signal: AbortSignal | undefined) => followState(parts, signal)
-    return { payments: { ...service, state }, paymentsJob: keepPayments(parts) }
+    return {
+      payments: { ...service, state },
+      checkouts: createCheckouts(parts),
+      paymentsJob: keepPayments(parts),
+    }
   },
   backgroundJobs: ({ paymentsJob }) => [paymentsJob],
   routes: ({ payments }): Routes<'payments'> => ({ payments }),

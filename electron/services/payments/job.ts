@@ -19,7 +19,7 @@ import { needsAction } from './refunds'
 const { paymentRequest, queuedRefund, refundBatch, era, config } = keyspace
 const minuteMs = 60_000
 /** Stripe limits reads, so events are polled often only while a customer is likely to be paying. */
-const polling = { oftenMs: minuteMs, rarelyMs: 10 * minuteMs, afterLinkMs: 60 * minuteMs }
+const polling = { checkoutMs: 15_000, oftenMs: minuteMs, rarelyMs: 10 * minuteMs, afterLinkMs: 60 * minuteMs }
 /** Other tills leave a task to the till that began it for this long. */
 const headStartMs = 30_000
 const retries = { firstMs: 2_000, longestMs: 5 * minuteMs }
@@ -103,7 +103,12 @@ export function keepPayments(parts: PaymentParts): BackgroundJob {
     const sinceMs = (at = '') => Math.abs(clock.now() - Date.parse(at))
     const { checkedAt } = settingOf(replica.state, 'stripeStatus') ?? {}
     const isBusy = links().some(({ at }) => sinceMs(at) < polling.afterLinkMs)
-    const isDue = !(sinceMs(checkedAt) < (isBusy ? polling.oftenMs : polling.rarelyMs))
+    const pauseMs = links().some(one => one.checkout)
+      ? polling.checkoutMs
+      : isBusy
+        ? polling.oftenMs
+        : polling.rarelyMs
+    const isDue = !(sinceMs(checkedAt) < pauseMs)
     const run = () => {
       hasSimulatedEvents = false
       return readEvents()

@@ -4,11 +4,12 @@ import { isListed } from '#shared/events/event'
 import { restMinor } from '#shared/orders/deposits'
 import type { Order, Payment } from '#shared/orders/order'
 import { allows } from '#shared/orders/steps'
+import type { PaymentRequest } from '#shared/payments/payments'
 import { fromStripeAmount } from '#shared/stripe/stripe'
 import { orderMailFor } from '../mail'
 import { unlessRejected } from '../stripe'
 import { notTakenMailFor } from './letter'
-import { findOrder, idFor, type PaymentParts, selfService } from './parts'
+import { customerOf, findOrder, idFor, type PaymentParts, readRequest } from './parts'
 
 /** A PaymentIntent with its latest charge. */
 export type Intent = Stripe.PaymentIntent & { latest_charge: Stripe.Charge | null }
@@ -21,13 +22,21 @@ export const readIntent = ({ stripe }: PaymentParts, intentId: string) =>
 export const paymentFor = (order: Order | undefined, intentId: string): Payment | undefined =>
   order?.payments.findLast(({ stripe }) => stripe?.intentId === intentId)
 
+/** The amount on a card, and the gift card that goes with it. */
+export type Payable = Pick<PaymentRequest, 'amountMinor' | 'currency' | 'checkout'>
+
 /** Whether the order can be paid with exactly this amount now. A reservation cannot once its performances are over. */
 export function canBePaid(
   { replica, clock }: PaymentParts,
   order: Order,
-  { amountMinor, currency }: { amountMinor: number; currency: string },
+  { amountMinor, currency, checkout }: Payable,
 ): boolean {
-  if (!allows(order, 'sale') || restMinor(order) !== amountMinor || order.currency !== currency) return false
+  if (
+    !allows(order, 'sale') ||
+    restMinor(order) !== amountMinor + (checkout?.giftMinor ?? 0) ||
+    order.currency !== currency
+  )
+    return false
   if (order.invoice || order.lines.length === 0) return true
   const events = order.lines.map(({ eventId }) => replica.state.inventories.get(eventId)?.event?.value)
   return (
@@ -49,6 +58,10 @@ const roundsAtMost = 8
  */
 export async function finishOnlinePayment(parts: PaymentParts, given: Intent, known: Order | undefined) {
   let [intent, order] = [given, known]
+  const { request } = (order && (await readRequest(parts, order.orderId))) ?? {}
+  const checkout = request?.requestId === intent.metadata.request ? request?.checkout : undefined
+  const payable = { ...fromStripeAmount(intent), checkout }
+  let isGiftUsable = true
   for (let round = 0; round < roundsAtMost; round++) {
     const payment = paymentFor(order, intent.id)
     const isAuthorised = intent.status === 'requires_capture'
@@ -57,16 +70,21 @@ export async function finishOnlinePayment(parts: PaymentParts, given: Intent, kn
       order &&
       !payment &&
       hasMoney &&
+      isGiftUsable &&
       isUnspent(intent) &&
-      canBePaid(parts, order, fromStripeAmount(intent))
+      canBePaid(parts, order, payable)
     )
-      order = await orReread(parts, order, secure(parts, order, intent))
+      order = await orReread(parts, order, secure(parts, order, intent, payable)).catch((error: unknown) => {
+        if (!isRefusal(error, 'GIFT_TOO_LOW')) throw error
+        isGiftUsable = false
+        return order
+      })
     else if (isAuthorised) {
       intent = await (payment && payment.status !== 'declined' ? capture : cancel)(parts, intent)
       // Another till may have secured the order and captured the money in the meantime.
       if (!payment) order = await findOrder(parts, order?.orderId)
     } else if (order && payment?.status === 'pending' && (hasMoney || intent.status === 'canceled'))
-      order = await orReread(parts, order, record(parts, order, payment, intent))
+      order = await orReread(parts, order, record(parts, order, payment, intent, payable))
     else {
       if (
         order &&
@@ -91,20 +109,25 @@ const orReread = (parts: PaymentParts, { orderId }: Order, step: Promise<Order>)
   })
 
 /** Records the card as pending. The order can then neither expire nor be paid in another way. */
-async function secure(parts: PaymentParts, { orderId }: Order, intent: Intent): Promise<Order> {
+async function secure(
+  parts: PaymentParts,
+  order: Order,
+  intent: Intent,
+  { amountMinor, checkout }: Payable,
+): Promise<Order> {
   const cardLastFour = intent.latest_charge?.payment_method_details?.card?.last4
   const card = {
     method: 'card' as const,
-    amountMinor: fromStripeAmount(intent).amountMinor,
+    amountMinor,
     reference: intent.id,
     stripe: { intentId: intent.id },
     ...(cardLastFour && { cardLastFour }),
   }
-  return (await parts.steps()).collect(selfService, {
-    orderId,
-    operationId: idFor(intent.id),
-    payments: [card],
-  })
+  const gift = checkout?.giftCode
+    ? [{ method: 'gift' as const, code: checkout.giftCode, amountMinor: checkout.giftMinor }]
+    : []
+  const step = { orderId: order.orderId, operationId: idFor(intent.id), payments: [...gift, card] }
+  return (await parts.steps()).collect(customerOf(order), step)
 }
 
 /**
@@ -132,15 +155,31 @@ async function record(
   order: Order,
   { paymentId }: Payment,
   intent: Intent,
+  { checkout }: Payable,
 ): Promise<Order> {
   const isPaid = intent.status === 'succeeded'
   const operationId = idFor(intent.id, 'outcome')
-  return (await parts.steps()).settleStripePayment(selfService, {
+  // Consent counts only after a payment, because anyone can type an address into the form.
+  if (isPaid && checkout?.wantsNewsletter) await subscribe(parts, order)
+  return (await parts.steps()).settleStripePayment(customerOf(order), {
     orderId: order.orderId,
     operationId,
     paymentId,
     by: 'stripe',
     outcome: isPaid ? 'charged' : 'not-charged',
     also: isPaid ? await orderMailFor(parts, order, operationId) : [],
+  })
+}
+
+/** Records the buyer's consent to the newsletter, unless the buyer has been erased in the meantime. */
+export async function subscribe({ customers }: Pick<PaymentParts, 'customers'>, order: Order): Promise<void> {
+  const consent = {
+    username: order.buyer ?? '',
+    purpose: 'newsletter',
+    isGiven: true,
+    source: 'shop',
+  } as const
+  await customers.setConsent(customerOf(order), consent).catch((error: unknown) => {
+    if (!isRefusal(error, 'NOT_FOUND')) throw error
   })
 }

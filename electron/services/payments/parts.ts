@@ -2,14 +2,19 @@ import { v5 } from 'uuid'
 import { windowSeller } from '#shared/audience/seller'
 import { id } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
+import { shopSeller } from '#shared/shop/seller'
+import { unchanged } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import { type ReplicaState, restoreEpochIn } from '../../data/replica'
 import type { TerminalParts } from '../../terminal/uses'
+import type { Customers } from '../customers'
 import { readOrders } from '../orders'
 import type { Approved, SellingService } from '../selling'
 import type { StripeAccount } from '../stripe'
 
 export interface PaymentParts extends TerminalParts {
   stripe: StripeAccount
+  customers: Pick<Customers, 'setConsent'>
   /** The terminal that records the steps. It is the unattended one where there is one, so that no cashier has to wait. */
   steps(): Promise<SellingService>
   /** Runs the work for one PaymentIntent or one order after any earlier work for it on this till. */
@@ -17,7 +22,15 @@ export interface PaymentParts extends TerminalParts {
 }
 
 /** The customer, who pays without a cashier. */
-export const selfService: Approved = { username: windowSeller, name: windowSeller, approvedBy: undefined }
+export function customerOf({ seller }: Order): Approved {
+  const username = seller === shopSeller ? shopSeller : windowSeller
+  return { username, name: username, approvedBy: undefined }
+}
+
+export async function readRequest({ connection }: PaymentParts, orderId: string) {
+  const kv = await connection.get(keyspace.paymentRequest.key(orderId))
+  return kv && { request: keyspace.paymentRequest.read(kv), isUnchanged: unchanged(kv.key, kv.modRevision) }
+}
 
 /** The till itself, which records what Stripe reports. */
 export const automatic = ({ terminalId }: PaymentParts): Approved => ({

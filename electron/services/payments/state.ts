@@ -23,7 +23,7 @@ function stateOf({ replica, stripe }: PaymentParts): PaymentsState {
     trouble: mode && (hasKey || keyHolders(state).length > 0 ? trouble : 'no-key'),
     isRecovering: isRecovering(replica),
     checkedAt,
-    links: [...keptOf(state, paymentRequest).values()],
+    links: [...keptOf(state, paymentRequest).values()].filter(({ checkout }) => !checkout),
     refunds: [...keptOf(state, queuedRefund).values()],
     alerts: [...keptOf(state, paymentAlert).values()].filter(({ dismissed }) => !dismissed),
     batches: [...keptOf(state, refundBatch).values()].map(batch => ({

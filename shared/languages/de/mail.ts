@@ -169,7 +169,8 @@ export const mailText: Catalogue['mailText'] = {
     afterPayingOnline: 'Sobald wir Ihre Zahlung bestätigt haben, erhalten Sie eine E-Mail.',
     stripePage: {
       order: number => `Auftrag ${number}`,
-      beforePaying: 'Ihre Karte wird erst belastet, wenn die Kasse Ihren Auftrag bestätigt hat.',
+      beforePaying:
+        'Ihre Karte wird erst belastet, wenn die Kasse Ihren Auftrag bestätigt hat. Die Tickets folgen dann per E-Mail.',
       afterPaying:
         'Vielen Dank. Tickets und Beleg folgen per E-Mail. Ist die Kasse geschlossen, kann das dauern, bis sie wieder öffnet.',
       closed:

@@ -178,7 +178,8 @@ export const mailText = {
     afterPayingOnline: 'We will email you as soon as we have confirmed your payment.',
     stripePage: {
       order: (number: string) => `Order ${number}`,
-      beforePaying: 'Your card is charged only when the box office has confirmed your order.',
+      beforePaying:
+        'Your card is charged only when the box office has confirmed your order. Your tickets then follow by email.',
       afterPaying:
         'Thank you. Your tickets and receipt will follow by email. If the box office is closed, they may not arrive until it opens.',
       closed:

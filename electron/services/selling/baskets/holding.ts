@@ -28,6 +28,8 @@ export interface HoldInput {
   orderId: string
   wanted: PlaceSelection[]
   instead?: Place[] | 'all' | undefined
+  /** The caller has its own opening times, and has checked them. */
+  isEarly?: boolean | undefined
   /** Converts the tickets, which are ordered like `wanted`, into package tickets. They do not have to be on sale yet. */
   asPackage?(lines: readonly TicketLine[]): TicketLine[]
 }
@@ -85,7 +87,7 @@ export function createHolding(options: HoldingOptions): Holding {
       already,
       random,
       few: spread.few,
-      isEarly: asPackage !== undefined,
+      isEarly: request.isEarly ?? asPackage !== undefined,
     })
     const { alternatives, needs, ticketTypes, currency } = choice
     if (already.length > 0 && currency !== basket.stored.currency) throw new Refusal('ONE_CURRENCY', {})
@@ -244,7 +246,7 @@ async function makeHarmless({ baskets }: HoldingOptions, basket: OpenBasket) {
   throw new Refusal('OUTCOME_UNKNOWN', {})
 }
 
-type HoldingRequest = Pick<HoldInput, 'wanted' | 'instead' | 'asPackage'>
+type HoldingRequest = Pick<HoldInput, 'isEarly' | 'wanted' | 'instead' | 'asPackage'>
 
 const placeOf = ({ eventId, areaId, slot }: Place) => ({ eventId, areaId, slot })
 

@@ -81,7 +81,7 @@ export interface OrderChanges
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, without waiting for a device. */
-  collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
+  collectPaid(by: Approved, step: WithWrites & { payments: readonly CollectionTender[] }): Promise<Order>
   /** Like `settlePayment`, with the result that Stripe has reported. */
   settleStripePayment(by: Approved, step: WithWrites & CardPaymentResolution): Promise<Order>
   notePayment(by: Approved, step: WithWrites & { facts: StripeFacts }): Promise<Order>
@@ -119,9 +119,7 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
   const change = (name: StepName, by: Approved, step: StepId, plan: PlanStep, more?: StepExtras) =>
     orders.change(by, step, { name, plan }).then(told(step, more))
   const changeWithWrites = (name: StepName, by: Approved, step: WithWrites, plan: PlanStep) =>
-    change(name, by, step, async (...planned) => ({ ...(await plan(...planned)), also: step.also }), {
-      isUnattended: true,
-    })
+    change(name, by, step, withWrites(step, plan), { isUnattended: true })
   const changeWithBasket = (
     name: StepName,
     by: Approved,
@@ -198,7 +196,8 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     correctTendered: (by, step) =>
       change('tendered-corrected', by, step, correctTenderedPlan({ ...step, ...limits() })),
     collect: (by, step) => change('sale', by, step, collectPlan(options, step)),
-    collectPaid: (by, step) => change('sale', by, step, collectPlan(options, { ...step, isTaken: true })),
+    collectPaid: (by, step) =>
+      change('sale', by, step, withWrites(step, collectPlan(options, { ...step, isTaken: true }))),
     deposit: (by, step) => change('deposit', by, step, depositPlan(connection, { ...step, terminalId })),
     extendReservation: (by, step) =>
       change('reservation-extended', by, step, extendPlan({ ...step, nowMs: clock.now() })),
@@ -232,6 +231,10 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     },
   }
 }
+
+const withWrites =
+  ({ also }: WithWrites, plan: PlanStep): PlanStep =>
+  async (...planned) => ({ ...(await plan(...planned)), also })
 
 /** Sets an order's note. The text is kept out of the audit trail, because an erasure must be able to remove it. */
 function notePlan({ note, seen }: { note: string; seen: string }): PlanStep {

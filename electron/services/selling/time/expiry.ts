@@ -1,5 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import { isListed } from '#shared/events/event'
+import { shopSeller } from '#shared/shop/seller'
 import { type BackgroundJob, backgroundJob } from '../../../cluster/background-job'
 import { reservationClockMs } from '../../../terminal/trusted-date'
 import type { Uses } from '../../../terminal/uses'
@@ -15,7 +16,7 @@ interface KeepTimeOptions extends Uses<'connection' | 'replica' | 'clock' | 'ter
 }
 
 /**
- * Frees expired blocks, and overdue reservations for past events. Other reservations are kept until a till needs their
+ * Frees expired blocks, unpaid online orders, and overdue reservations for past events. Other reservations are kept until a till needs their
  * places (see `overdue.ts`).
  *
  * Any terminal can run this job. Only one succeeds, because `selling` compares the revision of the block or order and
@@ -33,9 +34,10 @@ export function keepTime(options: KeepTimeOptions): BackgroundJob {
     const blocks = [...timedBlocks].filter(([, { releaseAt }]) => Date.parse(releaseAt) <= nowMs)
     if (blocks.length > 0)
       await selling.blocks.releaseDue(blocks.map(([key, block]) => ({ key, ...block }))).catch(unlessRefused)
-    // Release only reservations for events that are no longer on sale. Until then the customer may still come.
+    // Until an event is over, the customer may still come. An unpaid online order, however, has been abandoned.
     for (const order of await selling.overdue.list())
       if (
+        order.seller === shopSeller ||
         order.lines.every(
           ({ eventId, eventStart }) =>
             !isListed(inventories.get(eventId)?.event?.value ?? { start: eventStart }, nowMs),

@@ -121,6 +121,7 @@ export const exportText: Catalogue['exportText'] = {
     },
     area: 'Saal',
     selfService: 'Selbstbedienung',
+    onlineShop: 'Onlineshop',
     waitingList: 'Warteliste',
     guestList: 'Gästeliste',
     usualType: 'Veranstaltung',

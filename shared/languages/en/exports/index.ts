@@ -122,6 +122,7 @@ export const exportText = {
     },
     area: 'Floor',
     selfService: 'Self-service',
+    onlineShop: 'Online shop',
     waitingList: 'Waiting list',
     guestList: 'Guest list',
     /** The default type for an imported performance. */

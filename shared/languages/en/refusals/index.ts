@@ -15,6 +15,7 @@ import { paperSentences } from './paper'
 import { reportSentences } from './reports'
 import { seasonSentences } from './seasons'
 import { sellingSentences } from './selling'
+import { shopSentences } from './shop'
 import { stripeSentences } from './stripe'
 import { accessSentences } from './users'
 import { waitingSentences } from './waiting'
@@ -38,4 +39,5 @@ export const refusalText: RefusalTexts<typeof refusals> = {
   ...waitingSentences,
   ...seasonSentences,
   ...stripeSentences,
+  ...shopSentences,
 }

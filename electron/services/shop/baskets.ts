@@ -1,0 +1,169 @@
+import { isRefusal, Refusal } from '#shared/contract/refusals'
+import type { PlaceSelection } from '#shared/selling/contract'
+import type { ShopOutput } from '#shared/shop/contract'
+import { keyspace } from '../../data/keyspace'
+import {
+  audienceRulesOf,
+  availabilityIn,
+  capacityOf,
+  keptOf,
+  placeAt,
+  venueCharges,
+} from '../../data/replica'
+import { caughtUp } from '../../terminal/caught-up'
+import { found } from '../../terminal/edit-record'
+import { requireListed, shownBasket, visitBaskets } from '../audience'
+import { orderKey, readOrders } from '../orders'
+import type { SellingService } from '../selling'
+import type { Catalogue } from './catalogue'
+import { type ShopParts, sellerOf, shopSettingsOf } from './parts'
+import { findCode, ShopVisit } from './visits'
+import { createWaitingRoom, type SeatCounts } from './waiting-room'
+
+export function countsOf(wanted: readonly (PlaceSelection | { eventId: string })[]): SeatCounts {
+  const counts = new Map<string, number>()
+  for (const want of wanted)
+    counts.set(want.eventId, (counts.get(want.eventId) ?? 0) + ('count' in want ? want.count : 1))
+  return counts
+}
+
+export type ShopBaskets = Awaited<ReturnType<typeof openBaskets>>
+
+/** Visitors' baskets: what may go into one, and when it is a visitor's turn. */
+export async function openBaskets(parts: ShopParts, selling: SellingService, catalogue: Catalogue) {
+  const { replica, clock, terminalId, signal } = parts
+  const basketAtMost = () => audienceRulesOf(replica.state).placesAtMost
+  const inventoryOf = (eventId: string) => replica.state.inventories.get(eventId)
+  // `choose` checks each request itself, before the visitor joins the queue.
+  const baskets = visitBaskets<ShopVisit>(selling, {
+    seller: () => sellerOf(parts),
+    check() {},
+    isEarly: true,
+  })
+  const isUnpaid = (orderId: string) => replica.state.reservations.has(orderKey(orderId))
+
+  function leftOf(eventId: string): number {
+    const { left, access } = availabilityIn(inventoryOf(eventId))
+    return left + access
+  }
+
+  const room = createWaitingRoom<ShopVisit>(clock, {
+    basketOf: visit => countsOf(baskets.of(visit)?.lines ?? []),
+    unpaidOf: ({ orders }) =>
+      [...orders].flatMap(([orderId, { seats }]) => (isUnpaid(orderId) ? [seats] : [])),
+    shareOf: eventId =>
+      Math.max(
+        basketAtMost(),
+        Math.floor((capacityOf(inventoryOf(eventId)) * shopSettingsOf(replica.state).sharePercent) / 100),
+      ),
+    leftOf,
+    basketAtMost,
+  })
+  signal.addEventListener('abort', room.close)
+
+  // The orders that were unpaid when this till last stopped still count towards the share.
+  const requests = [...keptOf(replica.state, keyspace.paymentRequest).values()]
+  const earlier = requests.flatMap(one => (one.checkout && one.terminalId === terminalId ? one.orderId : []))
+  for (const { order } of await readOrders(parts.connection, earlier)) {
+    const visit = new ShopVisit({ at: 'network', address: order.orderId }, signal)
+    visit.orders.set(order.orderId, { seats: countsOf(order.lines), token: '', payUrl: undefined })
+    room.endPass(visit)
+  }
+
+  /** The kinds of seat that a request is certain to get, in the order of its prices. */
+  function kindsOf(want: PlaceSelection): (string | undefined)[] {
+    const inventory = inventoryOf(want.eventId)
+    if (want.pick === 'slot') return [inventory && placeAt(replica.state, inventory, want)?.kind]
+    const spaces = (want.pick === 'best' && want.accessible) || 0
+    return Array.from({ length: want.count }, (_, n) =>
+      n < spaces ? 'wheelchair' : n < 2 * spaces ? 'companion' : undefined,
+    )
+  }
+
+  /** @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `TOO_MANY_PLACES` */
+  function requireOffered(visit: ShopVisit, wanted: readonly PlaceSelection[]): void {
+    const limit = basketAtMost()
+    if ([...countsOf(wanted).values()].reduce((a, b) => a + b, 0) > limit)
+      throw new Refusal('TOO_MANY_PLACES', { of: 'basket', limit })
+    const code = findCode(replica.state, visit.code)
+    const seatsAt = (eventId: string, kind: string) =>
+      wanted.flatMap(want => (want.eventId === eventId ? kindsOf(want) : [])).filter(one => one === kind)
+        .length
+    for (const want of wanted) {
+      const { eventId, ticketType } = want
+      const { event, types } = catalogue.offerOf(requireListed(parts, eventId), code)
+      const { type, whyNot, companion } = found(
+        types.find(one => one.type.type === ticketType),
+        'ticket type',
+        ticketType,
+      )
+      if (whyNot) throw new Refusal('NOT_ON_SALE', { name: event.name, start: event.start, reason: whyNot })
+      for (const [n, kind] of kindsOf(want).entries()) {
+        const asked = (want.pick === 'best' && want.priceTypes?.[n]) || (want.priceType ?? '')
+        const isCompanion = kind === 'companion'
+        if (isCompanion && seatsAt(eventId, 'companion') > seatsAt(eventId, 'wheelchair'))
+          throw new Refusal('NOT_FOUND', { what: 'price', id: asked })
+        found(
+          [...type.prices, ...(isCompanion && companion ? [companion] : [])].find(
+            ({ priceType }) => priceType === asked,
+          ),
+          'price',
+          asked,
+        )
+      }
+    }
+  }
+
+  function shown(visit: ShopVisit): ShopOutput<'visit'>['basket'] {
+    const basket = baskets.of(visit)
+    if (!basket) return undefined
+    const canExtend = !visit.isExtended && !basket.lines.some(({ eventId }) => room.isWaitedFor(eventId))
+    return {
+      ...shownBasket(basket, venueCharges(replica.state), { channel: 'online', discounts: [] }),
+      canExtend,
+    }
+  }
+
+  return {
+    shown,
+    isUnpaid,
+    required: baskets.required,
+    isInUse: (visit: ShopVisit) => room.has(visit),
+    wait: room.wait,
+
+    async choose(visit: ShopVisit, wanted: PlaceSelection[]): Promise<ShopOutput<'choose'>> {
+      const held = countsOf(baskets.of(visit)?.lines ?? [])
+      const counts = countsOf(wanted)
+      requireOffered(visit, wanted)
+      for (const [eventId, count] of counts)
+        if (count - (held.get(eventId) ?? 0) > leftOf(eventId))
+          throw new Refusal('SOLD_OUT', {
+            areaName: requireListed(parts, eventId).name,
+            left: leftOf(eventId),
+          })
+      const position = room.ask(visit, counts)
+      if (position) return { basket: shown(visit), waiting: { position } }
+      if (held.size === 0) visit.isExtended = false
+      await baskets.choose(visit, wanted)
+      room.endPass(visit)
+      return { basket: shown(visit) }
+    },
+
+    /** The seats count towards the share without a gap, although the replica shows the order a moment later. */
+    async whileOrdering<T>(visit: ShopVisit, seats: SeatCounts, order: () => Promise<T>): Promise<T> {
+      room.givePass(visit, seats)
+      const made = await order()
+      await caughtUp(parts)
+      room.endPass(visit)
+      return made
+    },
+
+    async extend(visit: ShopVisit): Promise<void> {
+      if (!shown(visit)?.canExtend) return
+      visit.isExtended = true
+      await baskets.extend(visit).catch((error: unknown) => {
+        if (!isRefusal(error, 'HELD_LONG_ENOUGH')) throw error
+      })
+    },
+  }
+}

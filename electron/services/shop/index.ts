@@ -1,0 +1,28 @@
+import { capability, type Terminal } from '../../terminal/capability'
+import { ensureCollectSecret } from '../orders'
+import type { ShopParts } from './parts'
+import type { ShopService } from './service'
+
+export { discreet } from './discreet'
+export { type Caller, shopSettingsOf } from './parts'
+export type { ShopService } from './service'
+export { createTries } from './tries'
+
+/** The online shop. It is loaded by the first request from a visitor. */
+export const shopCapability = capability({
+  start(terminal: Terminal & ShopParts) {
+    let opening: Promise<ShopService> | undefined
+    async function shop(): Promise<ShopService> {
+      // Checked on every call, because a restored backup may predate the secret.
+      await ensureCollectSecret(terminal)
+      opening ??= import('./service')
+        .then(({ openShop }) => openShop(terminal))
+        .catch((error: unknown) => {
+          opening = undefined
+          throw error
+        })
+      return opening
+    }
+    return { shop }
+  },
+})

@@ -1,0 +1,26 @@
+import { z } from 'zod'
+import { id } from '../base/ids'
+
+/** A stored picture is named after the hash of its contents. */
+export const pictureHash = z.string().regex(/^[0-9a-f]{32}$/)
+
+/** A production's picture: 1200 by 630 pixels, and a thumbnail. */
+export const productionPicture = z.object({ large: pictureHash, small: pictureHash })
+
+/** How customers reach the venue. */
+export const venueContact = z.object({
+  phone: z.string().max(40).optional(),
+  email: z.string().max(254).optional(),
+  website: z.string().max(200).optional(),
+  hours: z.string().max(400).optional(),
+})
+
+/** What makes pages, emails and tickets look like the venue's own. Its name and colour are in the venue's settings. */
+export const branding = venueContact.extend({
+  terms: z.string().max(30_000).optional(),
+  privacy: z.string().max(30_000).optional(),
+  logo: pictureHash.optional(),
+  /** By production. */
+  pictures: z.record(id, productionPicture).optional(),
+})
+export type Branding = z.infer<typeof branding>

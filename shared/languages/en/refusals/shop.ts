@@ -1,0 +1,14 @@
+import type { shopRefusals } from '../../../shop/refusals'
+import type { RefusalTexts } from '../../sentence'
+
+export const shopSentences: RefusalTexts<typeof shopRefusals> = {
+  SHOP_CLOSED: () => ({
+    what: 'The online shop cannot take payments at the moment.',
+    next: 'Please try again later.',
+  }),
+  CODE_NOT_ACCEPTED: () => ({
+    what: 'This code is not valid for this order.',
+    next: 'Check the code and try again.',
+  }),
+  TOO_MANY_TRIES: () => ({ what: 'There have been too many attempts.', next: 'Please try again later.' }),
+}

@@ -1,0 +1,14 @@
+/* The shop's pages, as paths to append to its address. */
+
+export const shopPaths = {
+  programme: '/',
+  production: (productionId: string) => `/production/${productionId}`,
+  performance: (eventId: string) => `/performance/${eventId}`,
+  checkout: '/checkout',
+  /** @param token the order's id and signature */
+  order: (token: string) => `/order/${token}`,
+  findTickets: '/tickets',
+  terms: '/terms',
+  privacy: '/privacy',
+  picture: (hash: string) => `/pictures/${hash}`,
+} as const

@@ -185,7 +185,7 @@ const capabilityOrder = {
     ...['events', 'moves', 'house-seats', 'cancelling', 'demo', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting', 'accounts', 'payments', 'payment-test'],
     ...['backups', 'cluster', 'tills', 'computers', 'logs'],
-    ...['promoters', 'audience', 'shop', 'api'],
+    ...['promoters', 'audience', 'api', 'shop'],
     ...['pick-ups', 'packs', 'seasons', 'donors'],
   ],
   'renderer/features': [

@@ -7,7 +7,7 @@ import { refusing } from '../contract/refusals'
 import { serverSettings } from './venue-server'
 
 /** Why the server is not listening: its port is in use or not permitted, its PEM files are unusable, or another error occurred. */
-const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
+export const serverProblem = z.enum(['port-taken', 'port-denied', 'certificate', 'failed'])
 export type ServerProblem = z.infer<typeof serverProblem>
 
 const serverState = z.looseObject({

@@ -52,6 +52,7 @@ export const venueActions = {
   /** Written only by releases up to 0.11.0. */
   'signing-device-set': z.object({ device: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
+  'shop-set': z.object({ terminalId: text.nullable(), address: text.nullable() }),
   'stripe-account-set': z.object({ accountId: text.nullable() }),
   /** The key itself is stored only on the till. */
   'stripe-key-saved': z.object({}),

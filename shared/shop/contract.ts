@@ -18,9 +18,6 @@ import { wanted } from '../selling/contract'
  * name. Every price includes the compulsory fees.
  */
 
-/** The request header with the visit's key, a random string that the page keeps in local storage. */
-export const visitHeader = 'x-shop-visit'
-
 const venue = z.object({
   name: z.string(),
   addressLine: z.string().optional(),

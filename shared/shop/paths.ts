@@ -10,5 +10,10 @@ export const shopPaths = {
   findTickets: '/tickets',
   terms: '/terms',
   privacy: '/privacy',
+  /** The prefix of `shopContract`. */
+  calls: '/calls',
   picture: (hash: string) => `/pictures/${hash}`,
 } as const
+
+/** The request header with the visit's key, a random string that the page keeps in local storage. */
+export const visitHeader = 'x-shop-visit'

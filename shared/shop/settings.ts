@@ -7,7 +7,8 @@ import { instant } from '../events/event'
 export const shopSettings = z.object({
   /** The till that serves the shop. Without one, the shop is off. */
   terminalId: id.optional(),
-  port: z.number().int().min(1_024).max(65_535),
+  /** 0 picks an available port at each start. */
+  port: z.number().int().min(0).max(65_535),
   /** The public HTTPS address, without a path. Without one, the shop can be opened only on its own computer. */
   address: z.string().max(200).optional(),
   /** Whether the proxy is Cloudflare's, whose `CF-Connecting-IP` header can then be trusted. */

@@ -32,7 +32,7 @@ import { reportsCapability } from '../../services/reports'
 import { seasonsCapability } from '../../services/seasons'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../../services/selling'
 import { settingsCapability } from '../../services/settings'
-import { shopCapability } from '../../services/shop'
+import { type OpenShopSites, shopCapability } from '../../services/shop'
 import { stripeCapability } from '../../services/stripe'
 import { tillsCapability } from '../../services/tills'
 import { usersCapability } from '../../services/users'
@@ -101,6 +101,7 @@ export interface CounterTerminal extends Terminal, OfflineServices {
   printers: SystemPrinters | undefined
   secrets: SecretStore | undefined
   openSites: OpenSites
+  openShopSites: OpenShopSites
   testPayments: PaymentTester
 }
 

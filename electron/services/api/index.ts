@@ -9,7 +9,8 @@ import type { SettingsService } from '../settings'
 import { createApiKeys } from './keys'
 import { keepVenueServer, type OpenSites } from './server'
 
-export type { OpenSites } from './server'
+export type { OpenSites, Site } from './server'
+export { keepListening } from './server/keep-listening'
 
 /** This capability starts last and stops first, because the server's sites use the other services. */
 export const apiCapability = capability({

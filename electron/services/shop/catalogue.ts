@@ -1,7 +1,7 @@
 import { venueAddress } from '#shared/base/postal-address'
 import { type Event, type Price, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
-import { usualName, productionOf } from '#shared/events/production-of'
+import { productionOf, usualName } from '#shared/events/production-of'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import type { ShopOutput, ShopPerformance, ShopProduction } from '#shared/shop/contract'
 import { asSoldOnline, companionPriceOf, type OnlineTerms, onlinePrices } from '#shared/shop/offer'

@@ -1,16 +1,20 @@
 import { capability, type Terminal } from '../../terminal/capability'
+import type { Routes } from '../../terminal/routes'
 import { ensureCollectSecret } from '../orders'
+import { onceSwitchedOn, type SettingsService } from '../settings'
+import { manageShop, type OpenShopSites } from './management'
 import type { ShopParts } from './parts'
 import type { ShopService } from './service'
 
 export { discreet } from './discreet'
+export type { OpenShopSites } from './management'
 export { type Caller, shopSettingsOf } from './parts'
 export type { ShopService } from './service'
 export { createTries } from './tries'
 
 /** The online shop. It is loaded by the first request from a visitor. */
 export const shopCapability = capability({
-  start(terminal: Terminal & ShopParts) {
+  start(terminal: Terminal & ShopParts & { settings: SettingsService; openShopSites: OpenShopSites }) {
     let opening: Promise<ShopService> | undefined
     async function shop(): Promise<ShopService> {
       // Checked on every call, because a restored backup may predate the secret.
@@ -23,6 +27,9 @@ export const shopCapability = capability({
         })
       return opening
     }
-    return { shop }
+    return { shop, onlineShop: terminal.running.add(manageShop(terminal)) }
   },
+  routes: ({ onlineShop: { state, set }, settings }): Routes<'onlineShop'> => ({
+    onlineShop: { state, set: onceSwitchedOn(settings, set, 'entries') },
+  }),
 })

@@ -89,7 +89,7 @@ export async function startFoyer(prepare?: (keys: Connection) => Promise<unknown
 }
 
 /** A real-time clock that a test can fast-forward, firing every timer that becomes due. */
-function hurriedClock() {
+export function hurriedClock() {
   let aheadMs = 0
   const timers = new Set<{ dueAt: number; fire(): void }>()
   const clock: Clock = {

@@ -6,6 +6,7 @@ export const thing: Catalogue['messages']['thing'] = {
   retention: 'Aufbewahrung',
   window: 'Publikumsfenster',
   mailServer: 'Mailserver',
+  onlineShop: 'Onlineshop',
   stripe: 'Stripe-Konto',
   languages: 'Sprachen',
   country: 'Land',

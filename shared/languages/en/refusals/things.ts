@@ -5,6 +5,7 @@ export const thing = {
   retention: 'retention',
   window: 'kiosk',
   mailServer: 'mail server',
+  onlineShop: 'online shop',
   stripe: 'Stripe account',
   languages: 'languages',
   country: 'country',

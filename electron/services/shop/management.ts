@@ -1,0 +1,64 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Service } from '#shared/contract/service'
+import { coded } from '#shared/languages/coded'
+import { shopSettings, usualShopSettings } from '#shared/shop/settings'
+import type { OnlineShopState } from '#shared/shop/staff-contract'
+import { keyspace } from '../../data/keyspace'
+import { toldState } from '../../data/replica'
+import { withChangedFields } from '../../terminal/changed-fields'
+import { editRecord } from '../../terminal/edit-record'
+import { statesOf } from '../../terminal/states'
+import type { TerminalParts } from '../../terminal/uses'
+import { keepListening, type Site } from '../api'
+import { shopSettingsOf } from './parts'
+
+/** Called each time the shop starts listening, so that a till without the shop never loads it. */
+export type OpenShopSites = () => Promise<Site[]>
+
+/** Stores the shop's settings, and listens on the loopback address while this till is the one that serves the shop. */
+export function manageShop(options: TerminalParts & { openShopSites: OpenShopSites; signal: AbortSignal }) {
+  const { replica, terminalId, signal } = options
+  const serverSettings = () => {
+    const { terminalId: host, port } = shopSettingsOf(replica.state)
+    return host === terminalId ? { reach: 'computer' as const, port, servesApi: false } : undefined
+  }
+  const listener = keepListening(options, serverSettings, options.openShopSites)
+  const stateNow = (): OnlineShopState => ({
+    settings: shopSettings.parse(shopSettingsOf(replica.state)),
+    localAddress: listener.state().addresses[0],
+    problem: listener.state().problem,
+  })
+  const told = toldState(stateNow())
+  const refresh = () => isDeepStrictEqual(stateNow(), told.state()) || told.set(stateNow())
+  const stopFollowing = replica.onChange(({ welcome, anew }) => (welcome || anew) && refresh())
+  void (async () => {
+    for await (const _ of statesOf(listener, signal)) refresh()
+  })()
+
+  const set: Service<'onlineShop', 'set'>['set'] = async (by, edit) => {
+    const kind = keyspace.config.shop
+    await editRecord(options, { kind, key: kind.key(), by, what: coded.thing.onlineShop() }, stored => {
+      // A field that the page has cleared arrives without its key.
+      const wanted = { terminalId: undefined, address: undefined, companionPrice: undefined, ...edit.wanted }
+      const value = withChangedFields(coded.thing.onlineShop(), {
+        now: stored ?? usualShopSettings,
+        seen: edit.seen,
+        wanted,
+      })
+      if (!value) return { value: stored }
+      const detail = { terminalId: value.terminalId ?? null, address: value.address ?? null }
+      return { value, action: 'shop-set', detail, onWritten: revision => replica.reached(revision) }
+    })
+    await listener.look()
+    return stateNow()
+  }
+
+  return {
+    set,
+    state: (_: unknown, until: AbortSignal | undefined) => statesOf(told, until),
+    close() {
+      stopFollowing()
+      return listener.close()
+    },
+  }
+}

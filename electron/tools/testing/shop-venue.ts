@@ -5,11 +5,11 @@ import { createORPCClient } from '@orpc/client'
 import { RPCLink } from '@orpc/client/fetch'
 import { expect } from 'vitest'
 import { newId } from '#shared/base/ids'
+import type { TerminalClient } from '#shared/contract/index'
 import type { ShopClient } from '#shared/shop/contract'
 import { shopPaths, visitHeader } from '#shared/shop/paths'
 import { type ShopSettings, usualShopSettings } from '#shared/shop/settings'
 import { auditKeyspace } from '../../checks/audit/audit-keyspace'
-import type { TerminalClient } from '#shared/contract/index'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -41,7 +41,10 @@ export interface ShopVenue extends AsyncDisposable {
 }
 
 /** The small venue with its online shop and a stand-in for Stripe. The data is audited at the end. */
-export async function startShopVenue(settings: Partial<ShopSettings> = {}, floor?: number): Promise<ShopVenue> {
+export async function startShopVenue(
+  settings: Partial<ShopSettings> = {},
+  floor?: number,
+): Promise<ShopVenue> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
   await openSmallVenue(keys, floor)

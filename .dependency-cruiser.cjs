@@ -180,7 +180,7 @@ const mayImport = {
  */
 const capabilityOrder = {
   'electron/services': [
-    ...['settings', 'users', 'halls', 'orders', 'codes', 'customers'],
+    ...['settings', 'branding', 'users', 'halls', 'orders', 'codes', 'customers'],
     ...['drawers', 'selling', 'paper', 'stripe', 'cards', 'door'],
     ...['events', 'moves', 'house-seats', 'cancelling', 'demo', 'training', 'imports'],
     ...['reports', 'mail', 'notifications', 'waiting', 'accounts', 'payments', 'payment-test'],

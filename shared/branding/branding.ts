@@ -24,3 +24,9 @@ export const branding = venueContact.extend({
   pictures: z.record(id, productionPicture).optional(),
 })
 export type Branding = z.infer<typeof branding>
+
+export const pictureType = z.enum(['image/jpeg', 'image/png'])
+
+/** The hashes of all the pictures that are in use. */
+export const picturesIn = ({ logo, pictures = {} }: Branding = {}): Set<string> =>
+  new Set([...(logo ? [logo] : []), ...Object.values(pictures).flatMap(({ large, small }) => [large, small])])

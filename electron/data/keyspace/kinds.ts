@@ -2,6 +2,7 @@ import { mailCode, unconfirmed } from './accounts'
 import type { Aggregate, DecodeProblem } from './aggregate'
 import { apiCall, apiSession } from './api'
 import { pickup } from './audience'
+import { picture } from './branding'
 import { rung } from './cancelling'
 import { config } from './config'
 import { declaration, giftAidClaim } from './donors'
@@ -35,6 +36,7 @@ export const keyspace = {
   hall,
   plan,
   planText,
+  picture,
   event,
   area,
   ticketType,

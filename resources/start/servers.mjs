@@ -25,6 +25,12 @@ const servers = [
     units: ['cups.service', 'cups.socket', 'cups.path'],
     packages: { 'cups-daemon': '/usr/sbin/cupsd', 'cups-client': '/usr/sbin/lpadmin' },
   },
+  {
+    service: 'caddy',
+    daemon: '/usr/bin/caddy',
+    units: ['caddy.service'],
+    packages: { caddy: '/usr/bin/caddy' },
+  },
 ]
 
 /** Debian's packages ask this program for permission to start a service. Exit status 101 forbids it. */
@@ -33,8 +39,8 @@ const policy = '/usr/sbin/policy-rc.d'
 const missingOf = ({ packages }) => Object.keys(packages).filter(name => !existsSync(packages[name]))
 
 /**
- * As root on Debian, installs Exim, Dovecot and CUPS, which the long tests start themselves. Their system services are
- * not started, either now or at boot. Without these programs, the email and printer tests are skipped.
+ * As root on Debian, installs Exim, Dovecot, CUPS and Caddy, which the long tests start themselves. Their system services
+ * are not started, either now or at boot. Without these programs, the email, printer and proxy tests are skipped.
  */
 export async function ensureServers() {
   const wanted = servers.filter(server => missingOf(server).length > 0)

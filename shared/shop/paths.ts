@@ -13,6 +13,8 @@ export const shopPaths = {
   /** The prefix of `shopContract`. */
   calls: '/calls',
   picture: (hash: string) => `/pictures/${hash}`,
+  /** Answers `onlineShop.test`. */
+  addressTest: '/address-test',
 } as const
 
 /** The request header with the visit's key, a random string that the page keeps in local storage. */

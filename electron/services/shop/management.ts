@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
+import { Refusal } from '#shared/contract/refusals'
 import type { Service } from '#shared/contract/service'
 import { coded } from '#shared/languages/coded'
+import { readShopAddress } from '#shared/shop/address'
 import { shopSettings, usualShopSettings } from '#shared/shop/settings'
 import type { OnlineShopState } from '#shared/shop/staff-contract'
 import { keyspace } from '../../data/keyspace'
@@ -37,9 +39,10 @@ export function manageShop(options: TerminalParts & { openShopSites: OpenShopSit
 
   const set: Service<'onlineShop', 'set'>['set'] = async (by, edit) => {
     const kind = keyspace.config.shop
+    const address = edit.wanted.address === undefined ? undefined : checkedAddress(edit.wanted.address)
     await editRecord(options, { kind, key: kind.key(), by, what: coded.thing.onlineShop() }, stored => {
       // A field that the page has cleared arrives without its key.
-      const wanted = { terminalId: undefined, address: undefined, companionPrice: undefined, ...edit.wanted }
+      const wanted = { terminalId: undefined, companionPrice: undefined, ...edit.wanted, address }
       const value = withChangedFields(coded.thing.onlineShop(), {
         now: stored ?? usualShopSettings,
         seen: edit.seen,
@@ -55,10 +58,18 @@ export function manageShop(options: TerminalParts & { openShopSites: OpenShopSit
 
   return {
     set,
+    test: async () => (await import('./address-test')).testAddress(options),
     state: (_: unknown, until: AbortSignal | undefined) => statesOf(told, until),
     close() {
       stopFollowing()
       return listener.close()
     },
   }
+}
+
+function checkedAddress(typed: string): string {
+  const read = readShopAddress(typed)
+  if ('address' in read) return read.address
+  const message = 'Enter an HTTPS address without a path or password, such as https://tickets.example.org.'
+  throw new Refusal('BAD_REQUEST', { issues: [{ path: 'wanted.address', message }] })
 }

@@ -163,6 +163,7 @@ const mayImport = {
   'renderer/main.ts': ['renderer/app', 'renderer/start.tsx', 'renderer/transport', 'renderer/ui'],
   'renderer/audience.tsx': ['renderer/app', 'renderer/features/audience', 'renderer/ui'],
   'renderer/phone.tsx': ['renderer/app', 'renderer/features/door', 'renderer/transport', 'renderer/ui'],
+  'renderer/shop.tsx': ['renderer/features/shop'],
   'renderer/start.tsx': [
     'renderer/app',
     'renderer/stores',
@@ -207,7 +208,7 @@ const capabilityOrder = {
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
     ...['promoters', 'audience', 'api', 'pick-ups', 'house-seats', 'packs', 'seasons', 'imports'],
-    ...['tonight', 'help'],
+    ...['shop', 'tonight', 'help'],
   ],
 }
 

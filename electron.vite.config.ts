@@ -6,6 +6,7 @@ import { initialChunkOf, initialScriptLimit } from './resources/build/initial-sc
 import { leanHttp } from './resources/build/lean-http.mjs'
 import { singleIcons, zodWithoutJsonSchema } from './resources/build/lean-libraries.mjs'
 import { secondPage } from './resources/build/second-page.mjs'
+import { shopPage } from './resources/build/shop-page.mjs'
 import { wholeLanguages } from './resources/build/whole-languages.mjs'
 
 const root = import.meta.dirname
@@ -83,6 +84,7 @@ export default defineConfig({
       initialScriptLimit(),
       secondPage(resolve(root, 'renderer/audience.html'), pageConfig),
       secondPage(resolve(root, 'renderer/phone.html'), pageConfig),
+      shopPage(resolve(root, 'renderer/shop.html'), pageConfig),
     ],
   },
 })

@@ -24,8 +24,9 @@ export function initialScriptLimit() {
 /**
  * Returns the entry chunks, the `start` chunk (loaded after the language), and all their static imports.
  * @param {import('vite').Rollup.OutputBundle} bundle
+ * @param {import('vite').Rollup.OutputChunk} [also] another chunk that is always loaded
  */
-export function initialChunks(bundle) {
+export function initialChunks(bundle, also) {
   const found = new Map()
   const add = name => {
     const chunk = bundle[name]
@@ -34,7 +35,7 @@ export function initialChunks(bundle) {
     for (const imported of chunk.imports) add(imported)
   }
   for (const [name, part] of Object.entries(bundle))
-    if (part.type === 'chunk' && (part.isEntry || part.name === 'start')) add(name)
+    if (part.type === 'chunk' && (part.isEntry || part.name === 'start' || part === also)) add(name)
   return [...found.values()]
 }
 

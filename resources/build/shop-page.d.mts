@@ -1,0 +1,3 @@
+import type { InlineConfig, Plugin } from 'vite'
+
+export function shopPage(input: string, configOf: () => InlineConfig): Plugin

@@ -1,0 +1,2 @@
+/** Text for choosing seats in the online shop. */
+export const shopSeatsText = {}

@@ -204,7 +204,7 @@ const capabilityOrder = {
       'drawers',
       'door',
     ],
-    ...['selling', 'orders', 'events', 'moves', 'cancelling', 'demo', 'training'],
+    ...['selling', 'orders', 'online-shop', 'events', 'moves', 'cancelling', 'demo', 'training'],
     ...['reports', 'mail', 'notifications', 'waiting'],
     ...['computers', 'cluster', 'backups', 'tills', 'logs'],
     ...['promoters', 'audience', 'api', 'pick-ups', 'house-seats', 'packs', 'seasons', 'imports'],

@@ -47,4 +47,12 @@ export const onlineShopContract = {
     .errors(refusing('EDITED_MEANWHILE')),
   /** Opens the saved public address from this till, for up to ten seconds. `detail` is an error code or an HTTP status. */
   test: reads('manager').output(z.looseObject({ finding: addressFinding, detail: z.string().optional() })),
+  /**
+   * The shop's address, after switching it on if this is the demo. The desktop application's page may not open addresses,
+   * so it sets `inSystemBrowser` and the till opens this one.
+   */
+  open: writes('cashier')
+    .input(z.strictObject({ inSystemBrowser: z.boolean() }))
+    .output(z.looseObject({ url: z.string(), isOpened: z.boolean() }))
+    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
 }

@@ -6,6 +6,7 @@ import { settingOf, venueFormatVersion } from '../../data/replica'
 import type { Computer } from '../../terminal/computer'
 import { raiseFor, raiseFormatVersion } from '../../terminal/raise-format-version'
 import type { TerminalParts } from '../../terminal/uses'
+import { stockShop } from './shop'
 
 /** A fixed seed makes the demo venue the same everywhere, except for its dates. */
 const seed = 1
@@ -38,6 +39,7 @@ export async function fillWithDemo(
   // Like every new venue, the demo starts at this release's format version.
   await raiseFor(terminal, demoIn(settingOf(replica.state, 'demo')?.edition).admin, formatVersions.changes)
   await keepLaterReservations(terminal)
+  await stockShop(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }
 

@@ -29,7 +29,7 @@ export const shopCapability = capability({
     }
     return { shop, onlineShop: terminal.running.add(manageShop(terminal)) }
   },
-  routes: ({ onlineShop: { state, set, test }, settings }): Routes<'onlineShop'> => ({
-    onlineShop: { state, test, set: onceSwitchedOn(settings, set, 'entries') },
+  routes: ({ onlineShop: { state, set, test, open }, settings }): Routes<'onlineShop'> => ({
+    onlineShop: { state, test, open, set: onceSwitchedOn(settings, set, 'entries') },
   }),
 })

@@ -6,9 +6,10 @@ import { readShopAddress } from '#shared/shop/address'
 import { shopSettings, usualShopSettings } from '#shared/shop/settings'
 import type { OnlineShopState } from '#shared/shop/staff-contract'
 import { keyspace } from '../../data/keyspace'
-import { toldState } from '../../data/replica'
+import { settingOf, toldState } from '../../data/replica'
+import { platform } from '../../platform/os'
 import { withChangedFields } from '../../terminal/changed-fields'
-import { editRecord } from '../../terminal/edit-record'
+import { editRecord, found } from '../../terminal/edit-record'
 import { statesOf } from '../../terminal/states'
 import type { TerminalParts } from '../../terminal/uses'
 import { keepListening, type Site } from '../api'
@@ -56,9 +57,21 @@ export function manageShop(options: TerminalParts & { openShopSites: OpenShopSit
     return stateNow()
   }
 
+  const open: Service<'onlineShop', 'open'>['open'] = async (by, { inSystemBrowser }) => {
+    const { settings: seen } = stateNow()
+    // Each of the demo's tills has its own simulation of Stripe, so the shop moves to the till that opens it.
+    if (settingOf(replica.state, 'demo') && seen.terminalId !== terminalId)
+      await set(by, { seen, wanted: { ...seen, terminalId } })
+    await listener.look()
+    const { settings, localAddress } = stateNow()
+    const url = found(settings.address ?? localAddress, 'record', 'online-shop')
+    return { url, isOpened: inSystemBrowser && (await platform.session.open(url)) }
+  }
+
   return {
     set,
     test: async () => (await import('./address-test')).testAddress(options),
+    open,
     state: (_: unknown, until: AbortSignal | undefined) => statesOf(told, until),
     close() {
       stopFollowing()

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react'
+import { Globe, X } from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
 import { useLocation } from 'wouter'
 import { isRefusal } from '#shared/contract/refusals'
@@ -12,9 +12,10 @@ import { classes } from '../../ui/classes'
 import { signInText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { chooseForComputer, computerLanguage, language } from '../../ui/text/language'
-import { demoText as text } from '../../ui/text/later'
+import { onlineShopText, demoText as text } from '../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { useAction } from '../../ui/use-action'
+import { useOpenShop } from '../online-shop/use-open-shop'
 import { eventOfSale } from '../selling/events/event-of-sale'
 import { hideBar } from './bar-memory'
 import { SecondCashierSwitch } from './second-cashier-switch'
@@ -35,11 +36,34 @@ export function DemoBar({ user, users }: { user: SessionUser; users: readonly De
       <Roles user={user} tours={toursOf(users)} />
       <div className="flex min-w-0 grow items-center justify-end gap-3">
         {mayCall('cashier', user.role) && <SecondCashierSwitch />}
+        {mayCall('cashier', user.role) && <OpenShop />}
       </div>
       <IconButton label={text.hide} size="small" onClick={() => hideBar(true)}>
         <X size={14} aria-hidden />
       </IconButton>
     </section>
+  )
+}
+
+function OpenShop() {
+  const { open, problem } = useOpenShop()
+  return (
+    <>
+      {problem && (
+        <p role="alert" title={problem} className="select-text truncate text-danger">
+          {problem}
+        </p>
+      )}
+      <button
+        type="button"
+        title={text.shopHint}
+        onClick={() => void open()}
+        className="flex h-6 shrink-0 items-center gap-1.5 rounded-control px-2 font-[550] text-accent outline-offset-0 hover:bg-surface/60"
+      >
+        <Globe size={14} aria-hidden />
+        {onlineShopText.open}
+      </button>
+    </>
   )
 }
 

@@ -46,6 +46,7 @@ export const {
   missingText,
   moveText,
   notificationsText,
+  onlineShopText,
   ordersText,
   overviewText,
   promotersText,

@@ -12,6 +12,8 @@ export const demoText: Catalogue['demoText'] = {
     keep: 'Beispielhaus behalten',
     confirm: 'Beispielhaus beenden',
   },
+  shopHint:
+    'Kaufen Sie eine Karte wie Ihre Kunden, ohne echtes Geld. Der Zugangscode FRIENDS schaltet Mitgliederpreise frei.',
   secondCashier: 'Zweite Kassiererin',
   begins: name => `${name} öffnet ihre Kasse.`,
   sold: (name, till, howMany, event) => `${name} hat an ${till} ${tickets(howMany)} für ${event} verkauft.`,

@@ -12,6 +12,7 @@ export const demoText = {
     keep: 'Keep the demo',
     confirm: 'End the demo',
   },
+  shopHint: 'Buy a ticket as a customer, without real money. The access code FRIENDS unlocks member prices.',
   secondCashier: 'Second cashier',
   begins: (name: string) => `${name} is opening her till.`,
   sold: (name: string, till: string, howMany: number, event: string) =>

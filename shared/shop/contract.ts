@@ -53,6 +53,8 @@ const performance = z.object({
   opensAt: z.string().optional(),
   /** For `sold-out`: some seats are in baskets, and may become available again. */
   mayReturn: z.boolean().optional(),
+  /** For `sold-out`: a wheelchair space can still be booked. */
+  hasWheelchairSpace: z.boolean().optional(),
   fromMinor: z.number().optional(),
 })
 
@@ -185,6 +187,8 @@ export const shopContract = {
     .errors(
       refusing(
         'SEAT_TAKEN',
+        'SEAT_STRANDED',
+        'WHEELCHAIR_SPACE_NEEDED',
         'SOLD_OUT',
         'NOT_ON_SALE',
         'TOO_MANY_PLACES',

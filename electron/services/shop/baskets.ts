@@ -1,21 +1,15 @@
+import { isDeepStrictEqual } from 'node:util'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { PlaceSelection } from '#shared/selling/contract'
 import type { ShopOutput } from '#shared/shop/contract'
 import { keyspace } from '../../data/keyspace'
-import {
-  audienceRulesOf,
-  availabilityIn,
-  capacityOf,
-  keptOf,
-  placeAt,
-  venueCharges,
-} from '../../data/replica'
+import { audienceRulesOf, availabilityIn, capacityOf, keptOf, venueCharges } from '../../data/replica'
 import { caughtUp } from '../../terminal/caught-up'
-import { found } from '../../terminal/edit-record'
 import { requireListed, shownBasket, visitBaskets } from '../audience'
 import { orderKey, readOrders } from '../orders'
 import type { SellingService } from '../selling'
 import type { Catalogue } from './catalogue'
+import { requireNoneStranded, requireOffered } from './choices'
 import { type ShopParts, sellerOf, shopSettingsOf } from './parts'
 import { findCode, ShopVisit } from './visits'
 import { createWaitingRoom, type SeatCounts } from './waiting-room'
@@ -70,47 +64,21 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
     room.endPass(visit)
   }
 
-  /** The kinds of seat that a request is certain to get, in the order of its prices. */
-  function kindsOf(want: PlaceSelection): (string | undefined)[] {
-    const inventory = inventoryOf(want.eventId)
-    if (want.pick === 'slot') return [inventory && placeAt(replica.state, inventory, want)?.kind]
-    const spaces = (want.pick === 'best' && want.accessible) || 0
-    return Array.from({ length: want.count }, (_, n) =>
-      n < spaces ? 'wheelchair' : n < 2 * spaces ? 'companion' : undefined,
-    )
-  }
+  /** The choice with which each visitor joined the queue. Gaps that others leave while they wait are not their fault. */
+  const queuedWith = new WeakMap<ShopVisit, readonly PlaceSelection[]>()
 
-  /** @throws Refusal `NOT_FOUND`, `NOT_ON_SALE`, `TOO_MANY_PLACES` */
-  function requireOffered(visit: ShopVisit, wanted: readonly PlaceSelection[]): void {
+  /** @throws Refusal `TOO_MANY_PLACES`, and those of [the checks](./choices.ts) */
+  function requireAllowed(visit: ShopVisit, wanted: readonly PlaceSelection[]): void {
     const limit = basketAtMost()
     if ([...countsOf(wanted).values()].reduce((a, b) => a + b, 0) > limit)
       throw new Refusal('TOO_MANY_PLACES', { of: 'basket', limit })
     const code = findCode(replica.state, visit.code)
-    const seatsAt = (eventId: string, kind: string) =>
-      wanted.flatMap(want => (want.eventId === eventId ? kindsOf(want) : [])).filter(one => one === kind)
-        .length
-    for (const want of wanted) {
-      const { eventId, ticketType } = want
-      const { event, types } = catalogue.offerOf(requireListed(parts, eventId), code)
-      const { type, whyNot, companion } = found(
-        types.find(one => one.type.type === ticketType),
-        'ticket type',
-        ticketType,
-      )
-      if (whyNot) throw new Refusal('NOT_ON_SALE', { name: event.name, start: event.start, reason: whyNot })
-      for (const [n, kind] of kindsOf(want).entries()) {
-        const asked = (want.pick === 'best' && want.priceTypes?.[n]) || (want.priceType ?? '')
-        const isCompanion = kind === 'companion'
-        if (isCompanion && seatsAt(eventId, 'companion') > seatsAt(eventId, 'wheelchair'))
-          throw new Refusal('NOT_FOUND', { what: 'price', id: asked })
-        found(
-          [...type.prices, ...(isCompanion && companion ? [companion] : [])].find(
-            ({ priceType }) => priceType === asked,
-          ),
-          'price',
-          asked,
-        )
-      }
+    for (const eventId of countsOf(wanted).keys()) {
+      const offer = catalogue.offerOf(requireListed(parts, eventId), code)
+      const own = wanted.filter(want => want.eventId === eventId)
+      requireOffered(offer, own)
+      if (!isDeepStrictEqual(queuedWith.get(visit), wanted))
+        requireNoneStranded(replica.state, offer, own, baskets.of(visit)?.lines ?? [])
     }
   }
 
@@ -134,7 +102,7 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
     async choose(visit: ShopVisit, wanted: PlaceSelection[]): Promise<ShopOutput<'choose'>> {
       const held = countsOf(baskets.of(visit)?.lines ?? [])
       const counts = countsOf(wanted)
-      requireOffered(visit, wanted)
+      requireAllowed(visit, wanted)
       for (const [eventId, count] of counts)
         if (count - (held.get(eventId) ?? 0) > leftOf(eventId))
           throw new Refusal('SOLD_OUT', {
@@ -142,6 +110,7 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
             left: leftOf(eventId),
           })
       const position = room.ask(visit, counts)
+      queuedWith.set(visit, position ? wanted : [])
       if (position) return { basket: shown(visit), waiting: { position } }
       if (held.size === 0) visit.isExtended = false
       await baskets.choose(visit, wanted)

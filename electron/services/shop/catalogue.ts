@@ -2,14 +2,16 @@ import { venueAddress } from '#shared/base/postal-address'
 import { type Event, type Price, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
 import { productionOf, usualName } from '#shared/events/production-of'
+import { leftOf } from '#shared/selling/best-available'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import type { ShopOutput, ShopPerformance, ShopProduction } from '#shared/shop/contract'
 import { asSoldOnline, companionPriceOf, type OnlineTerms, onlinePrices } from '#shared/shop/offer'
 import type { AccessCode } from '#shared/shop/settings'
 import {
   audienceRulesOf,
+  availabilityIn,
+  type EventInventory,
   eventRow,
-  hasFreePlace,
   inventoryView,
   listedEvent,
   settingOf,
@@ -18,6 +20,7 @@ import {
 } from '../../data/replica'
 import { found } from '../../terminal/edit-record'
 import { requireListed, shownInventory } from '../audience'
+import { seatedParts } from '../selling'
 import { freeToAll } from '../settings'
 import { stripeModeOf } from '../stripe'
 import { type ShopParts, shopSettingsOf } from './parts'
@@ -61,11 +64,19 @@ export function createCatalogue(parts: ShopParts) {
     return { event, inventory, types, feeMinor: feeIn(event, venueCharges(replica.state), 'online') }
   }
 
+  function hasWheelchairSpace(inventory: EventInventory | undefined, types: readonly TicketType[]): boolean {
+    const [first] = types
+    if (!inventory || !first) return false
+    const zones = types.flatMap(({ sells }) => (sells.by === 'zones' ? sells.zones : []))
+    const left = leftOf(seatedParts(replica.state, inventory, first, { taken: [] }), zones)
+    return [...left.values()].some(({ wheelchairs }) => wheelchairs > 0)
+  }
+
   function performanceOf(stored: Event, code: AccessCode | undefined): ShopPerformance {
     const { event, inventory, types, feeMinor } = offerOf(stored, code)
     const withSeats = (why?: 'not-yet') =>
       types.flatMap(({ type, whyNot }) =>
-        whyNot === why && inventory && hasFreePlace(inventory, type) ? type : [],
+        whyNot === why && availabilityIn(inventory, { type }).left > 0 ? type : [],
       )
     const [now, later] = [withSeats(), withSeats('not-yet')]
     const isSoldOut = types.some(({ whyNot }) => !whyNot || whyNot === 'not-yet')
@@ -89,6 +100,12 @@ export function createCatalogue(parts: ShopParts) {
       state,
       opensAt: state === 'not-yet' ? new Date(Math.min(...later.map(opensMs))).toISOString() : undefined,
       mayReturn: row && row.held + (row.reserved ?? 0) > 0,
+      hasWheelchairSpace:
+        row &&
+        hasWheelchairSpace(
+          inventory,
+          types.flatMap(({ type, whyNot }) => (whyNot ? [] : type)),
+        ),
       fromMinor: fromMinor ? fromMinor + feeMinor : undefined,
     }
   }

@@ -139,10 +139,10 @@ describe('buying online', () => {
     const visitor = venue.visitor()
     const [released, abandoned, paid] = [
       await order(visitor, seats(0)),
+      await order(visitor, seats(1)),
       await order(visitor, seats(2)),
-      await order(visitor, seats(4)),
     ]
-    await expect(order(visitor, seats(6))).rejects.toMatchObject(refusal('TOO_MANY_TRIES'))
+    await expect(order(visitor, seats(3))).rejects.toMatchObject(refusal('TOO_MANY_TRIES'))
     await visitor.choose({ wanted: [] })
     await payAtStripe(venue, paid)
     expect((await visitor.release({ token: released.token })).payment).toBe('not-paid')

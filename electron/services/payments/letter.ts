@@ -7,6 +7,7 @@ import type { Order } from '#shared/orders/order'
 import { stateOf } from '#shared/orders/order-states'
 import { fromStripeAmount } from '#shared/stripe/stripe'
 import type { Op } from '../../cluster/etcd/model'
+import { instantOf } from '../../platform/clock'
 import { envelopeFor, letterParts, type MailTemplate, mailKind } from '../mail'
 import { readOrder } from '../orders'
 import { idFor, type PaymentParts } from './parts'
@@ -19,9 +20,25 @@ export async function notTakenMailFor(
   order: Order,
   intent: Stripe.PaymentIntent,
 ): Promise<Op[]> {
-  const envelope = await envelopeFor(parts, order, idFor(intent.id, 'not taken'))
+  const mailId = idFor(intent.id, 'not taken')
+  const { email } = intent.metadata
+  const envelope =
+    email && !order.buyer
+      ? {
+          mailId,
+          ...(await payerAt(parts, order, email)),
+          language: order.language,
+          at: instantOf(parts.clock),
+        }
+      : await envelopeFor(parts, order, mailId)
   const data = { orderId: order.orderId, ...fromStripeAmount(intent) }
   return envelope ? [notTakenMail.queue({ ...envelope, data })] : []
+}
+
+/** An unpaid online order has no buyer. A known customer's message is stored under their record, where an erasure finds it. */
+async function payerAt({ customers }: PaymentParts, { orderId }: Order, address: string) {
+  const username = await customers.knownAt(address)
+  return username ? { to: { username } } : { to: { address }, orderId }
 }
 
 export const notTakenWriter = (parts: PaymentParts): MailTemplate =>

@@ -1,4 +1,6 @@
 import type Stripe from 'stripe'
+import { newId } from '#shared/base/ids'
+import { knownLanguage } from '#shared/base/language'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import { isListed } from '#shared/events/event'
 import { restMinor } from '#shared/orders/deposits'
@@ -127,7 +129,19 @@ async function secure(
     ? [{ method: 'gift' as const, code: checkout.giftCode, amountMinor: checkout.giftMinor }]
     : []
   const step = { orderId: order.orderId, operationId: idFor(intent.id), payments: [...gift, card] }
-  return (await parts.steps()).collect(customerOf(order), step)
+  const guest = await guestOf(parts, order, intent)
+  return (await parts.steps()).collectOnline(customerOf(order), { ...step, guest })
+}
+
+/** Anyone can type anything into the shop's form, so the name and email address stay at Stripe until a card is authorised. */
+async function guestOf({ customers }: PaymentParts, order: Order, { metadata: { name, email } }: Intent) {
+  if (!name || !email || order.buyer) return undefined
+  const customer = { username: newId(), name, email, language: knownLanguage(order.language) }
+  return {
+    buyer: await customers.forGuest(customerOf(order), customer),
+    customerName: name,
+    isForGuest: true,
+  }
 }
 
 /**

@@ -14,7 +14,7 @@ import type { StripeAccount } from '../stripe'
 
 export interface PaymentParts extends TerminalParts {
   stripe: StripeAccount
-  customers: Pick<Customers, 'setConsent'>
+  customers: Pick<Customers, 'setConsent' | 'forGuest' | 'knownAt'>
   /** The terminal that records the steps. It is the unattended one where there is one, so that no cashier has to wait. */
   steps(): Promise<SellingService>
   /** Runs the work for one PaymentIntent or one order after any earlier work for it on this till. */

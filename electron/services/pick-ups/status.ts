@@ -6,6 +6,7 @@ import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets } from '#shared/orders/order-states'
 import type { Collection } from '#shared/pick-ups/pick-up'
+import { shopSeller } from '#shared/shop/seller'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { type CollectionEnvelope, claimKey, keyspace } from '../../data/keyspace'
@@ -160,6 +161,9 @@ function rowOf(
   }
 }
 
-/** Anonymous counter sales are never listed, nor are sales that are still being paid for at the counter. */
+/** Anonymous counter sales are never listed, nor are sales that are still being paid for at the counter or online. */
 export const mayBeListed = ({ order, lines, name }: EventParty): boolean =>
-  lines.length > 0 && (name !== undefined || order.status === 'reserved' || order.isForCollection === true)
+  lines.length > 0 &&
+  (name !== undefined ||
+    (order.status === 'reserved' && (order.seller !== shopSeller || order.operations.length > 0)) ||
+    order.isForCollection === true)

@@ -1,5 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
 import { type ApprovalFacts, type StepName, takesApproval } from '#shared/orders/steps'
+import type { Op } from '../../cluster/etcd/model'
 
 export interface Seller {
   username: string
@@ -19,6 +21,8 @@ export interface Approved extends Seller {
   callId?: string
   /** Finds or creates the buyer's customer record for a web shop sale. Called once the sale has passed validation. */
   recordGuest?: (() => Promise<string | undefined>) | undefined
+  /** More writes for the transaction that turns a basket into this order. */
+  alsoWrite?: ((order: Order) => Op[] | Promise<Op[]>) | undefined
 }
 
 /**

@@ -60,7 +60,7 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
   const earlier = requests.flatMap(one => (one.checkout && one.terminalId === terminalId ? one.orderId : []))
   for (const { order } of await readOrders(parts.connection, earlier)) {
     const visit = new ShopVisit({ at: 'network', address: order.orderId }, signal)
-    visit.orders.set(order.orderId, { seats: countsOf(order.lines), token: '', payUrl: undefined })
+    visit.orders.set(order.orderId, { seats: countsOf(order.lines), token: '' })
     room.endPass(visit)
   }
 

@@ -1,6 +1,7 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
-import type { Basket } from '#shared/selling/contract'
+import type { Order } from '#shared/orders/order'
+import type { Basket, SaleReceipt } from '#shared/selling/contract'
 import type { ShopInput, ShopOutput } from '#shared/shop/contract'
 import { shopPaths } from '#shared/shop/paths'
 import { minimumChargeMinor } from '#shared/stripe/stripe'
@@ -10,8 +11,8 @@ import { found } from '../../terminal/edit-record'
 import { shownBasket } from '../audience'
 import { storedCode } from '../codes'
 import { orderMailFor } from '../mail'
-import { currentGift, orderToken } from '../orders'
-import { giftsSpent, type SellingService } from '../selling'
+import { currentGift, orderToken, readOrders } from '../orders'
+import { type Approved, giftsSpent, type SellingService } from '../selling'
 import { countsOf, type ShopBaskets } from './baskets'
 import { type Caller, type ShopParts, sellerOf, shopSettingsOf } from './parts'
 import { createTries } from './tries'
@@ -92,14 +93,12 @@ export function createCheckout(
     return { basket, bill, vouchers, giftCode: bill.giftMinor > 0 ? gift?.code : undefined }
   }
 
-  async function pay(
-    visit: ShopVisit,
-    { address, origin }: Caller,
-    form: ShopInput<'pay'>,
-  ): Promise<ShopOutput<'pay'>> {
+  /**
+   * Creates the order in one transaction, so that nothing is left half done if the till stops. It is either reserved with
+   * its Checkout Session, or sold with its email.
+   */
+  async function makeOrder(visit: ShopVisit, { address, origin }: Caller, form: ShopInput<'pay'>) {
     const { orderId, name, email, language, donationMinor, wantsNewsletter } = form
-    const before = visit.orders.get(orderId)
-    if (before) return { token: before.token, payUrl: baskets.isUnpaid(orderId) ? before.payUrl : undefined }
     const { basket, bill, vouchers, giftCode } = await billOf(visit, form)
     const { currency, totalMinor, giftMinor, cardMinor } = bill
     if (form.totalMinor !== totalMinor || form.cardMinor !== cardMinor)
@@ -116,52 +115,53 @@ export function createCheckout(
     ;(totalMinor === 0 ? freeOrders : paymentPages).take(address)
 
     const seller = sellerOf(parts)
-    const by = {
-      ...seller,
-      recordGuest: () => customers.forGuest(seller, { username: newId(), name, email, language }),
-    }
+    const { basketId, lines } = basket
     const goods = donationMinor > 0 ? [{ kind: 'donation' as const, priceMinor: donationMinor }] : undefined
-    const sale = { basketId: basket.basketId, orderId, language, vouchers, goods }
-    const made = {
-      seats: countsOf(basket.lines),
-      token: orderToken(parts, orderId),
-      payUrl: undefined as string | undefined,
-    }
-    const reserve = () =>
-      baskets.whileOrdering(visit, made.seats, async () => {
-        const until = new Date(clock.now() + payWithinMs).toISOString()
-        const { order } = await selling.reserve(by, { ...sale, until, customerName: name })
-        visit.orders.set(orderId, made)
-        visit.set({ basket: undefined })
-        return order
-      })
+    const sale = { basketId, orderId, language, vouchers, goods }
+    const ordering = (make: () => Promise<SaleReceipt>) =>
+      baskets.whileOrdering(visit, countsOf(lines), async () => note(visit, (await make()).order))
     if (cardMinor === 0) {
-      const order = await reserve()
+      const by: Approved = {
+        ...seller,
+        recordGuest: () => customers.forGuest(seller, { username: newId(), name, email, language }),
+        alsoWrite: order => orderMailFor(parts, order, orderId),
+      }
       // Even free tickets have a payment, because the payment holds the receipt number.
       const payment = giftCode ? { method: 'gift' as const, code: giftCode } : { method: 'card' as const }
-      const step = {
-        orderId,
-        operationId: `paid.${orderId}`,
-        also: await orderMailFor(parts, order, orderId),
-      }
-      await selling.collectPaid(seller, { ...step, payments: [{ ...payment, amountMinor: totalMinor }] })
-      if (wantsNewsletter) await checkouts.subscribe(order)
-      return made
+      const payments = [{ ...payment, amountMinor: totalMinor }]
+      return ordering(() => selling.commitPaid(by, { ...sale, payments }))
     }
-    const returnUrl = origin + shopPaths.order(made.token)
-    const checkout = { giftCode, giftMinor, wantsNewsletter }
-    const wanted = {
+    const alsoWrite = await checkouts.open({
       orderId,
-      lines: basket.lines,
-      language,
-      amountMinor: cardMinor,
+      lines,
       currency,
-      checkout,
+      language,
+      name,
       email,
-      returnUrl,
-    }
-    made.payUrl = await checkouts.start(wanted, reserve)
-    return made
+      amountMinor: cardMinor,
+      checkout: { giftCode, giftMinor, wantsNewsletter },
+      returnUrl: origin + shopPaths.order(orderToken(parts, orderId)),
+    })
+    const until = new Date(clock.now() + payWithinMs).toISOString()
+    return ordering(() => selling.reserve({ ...seller, alsoWrite }, { ...sale, until }))
+  }
+
+  function note(visit: ShopVisit, order: Order): Order {
+    const { orderId, lines } = order
+    visit.orders.set(orderId, { seats: countsOf(lines), token: orderToken(parts, orderId) })
+    if (visit.state.basket?.orderId === orderId) visit.set({ basket: undefined })
+    return order
+  }
+
+  async function pay(visit: ShopVisit, caller: Caller, form: ShopInput<'pay'>): Promise<ShopOutput<'pay'>> {
+    const { orderId } = form
+    // The till generates the ids, so a visit knows only its own. An earlier call may have succeeded without a response.
+    const isOwn = visit.orders.has(orderId) || visit.state.basket?.orderId === orderId
+    const [earlier] = await readOrders(connection, isOwn ? [orderId] : [])
+    const order = earlier ? note(visit, earlier.order) : await makeOrder(visit, caller, form)
+    if (!earlier && form.wantsNewsletter && order.status === 'sold') await checkouts.subscribe(order)
+    const payUrl = order.status === 'reserved' ? await checkouts.urlOf(orderId) : undefined
+    return { token: orderToken(parts, orderId), payUrl }
   }
 
   return {

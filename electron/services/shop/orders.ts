@@ -68,6 +68,15 @@ export function createOrderPages(parts: ShopParts, selling: SellingService) {
     }
   }
 
+  async function release(orderId: string): Promise<void> {
+    await checkouts.end(orderId)
+    const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const
+    // An order that staff have taken a deposit for is no longer the customer's to release.
+    const { status, payments } = await readOrder(connection, orderId)
+    if (status === 'reserved' && !payments.some(one => one.status === 'captured'))
+      await selling.releaseReservation(sellerOf(parts), step)
+  }
+
   async function resend(email: string): Promise<void> {
     const username = await customers.knownAt(email)
     const orders = username ? await customers.orders(username) : []
@@ -92,14 +101,11 @@ export function createOrderPages(parts: ShopParts, selling: SellingService) {
 
     async release(token: string) {
       const { orderId, seller } = await read(token)
-      if (seller === shopSeller) {
-        await checkouts.end(orderId)
-        const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const
-        // An order that staff have taken a deposit for is no longer the customer's to release.
-        const { status, payments } = await read(token)
-        if (status === 'reserved' && !payments.some(one => one.status === 'captured'))
-          await selling.releaseReservation(sellerOf(parts), step)
-      }
+      if (seller === shopSeller)
+        await release(orderId).catch((error: unknown) => {
+          // Staff or another till are changing the order, so the customer is shown what has become of it.
+          if (!isRefusal(error, 'ORDER_IS') && !isRefusal(error, 'EDITED_MEANWHILE')) throw error
+        })
       return shown(await read(token))
     },
 

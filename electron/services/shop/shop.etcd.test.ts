@@ -1,44 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
-import type { PlaceSelection } from '#shared/selling/contract'
-import type { ShopClient, ShopInput } from '#shared/shop/contract'
-import { allUnder } from '../../cluster/etcd/all-under'
+import type { ShopClient } from '#shared/shop/contract'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
-import { type ShopVenue, startShopVenue } from '../../tools/testing/shop-venue'
+import { claims, formFor, intents, mails, order, payAtStripe } from '../../tools/testing/shop-orders'
+import { startShopVenue } from '../../tools/testing/shop-venue'
 import { seats, standing } from '../../tools/testing/terminal'
 import { smallVenue } from '../../tools/testing/venue'
 
 const { eventId } = smallVenue
 const minuteMs = 60_000
 const refusal = (code: string) => ({ code })
-
-/** Fills the basket and the form. `more` overrides what the page would send. */
-async function formFor(visitor: ShopClient, wanted: PlaceSelection[], more: Partial<ShopInput<'pay'>> = {}) {
-  const { basket } = await visitor.choose({ wanted })
-  const { codes = [], donationMinor = 0 } = more
-  const extras = { orderId: basket?.orderId ?? '', codes, donationMinor }
-  const { totalMinor, cardMinor } = await visitor.quote(extras)
-  const person = { name: 'Nora <b>Keane</b>', email: 'nora@example.test', language: 'en' } as const
-  return {
-    ...extras,
-    ...person,
-    wantsNewsletter: false,
-    acceptsTerms: true as const,
-    totalMinor,
-    cardMinor,
-    ...more,
-  }
-}
-
-const order = async (visitor: ShopClient, ...rest: [PlaceSelection[], Partial<ShopInput<'pay'>>?]) =>
-  visitor.pay(await formFor(visitor, ...rest))
-const payAtStripe = async ({ stripe }: ShopVenue, { payUrl = '' }: { payUrl?: string | undefined }) =>
-  (await stripe.open(payUrl)).pay()
-const mails = async ({ keys }: ShopVenue) =>
-  (await allUnder(keys, keyspace.mail.prefix())).map(kv => keyspace.mail.read(kv).kind)
-const intents = ({ stripe }: ShopVenue) => stripe.intents().map(({ amount, status }) => `${amount} ${status}`)
-const claims = async ({ keys }: ShopVenue) => (await allUnder(keys, keyspace.claim.prefix())).length
 
 describe('buying online', () => {
   it('sells tickets with a voucher, a gift card and a donation, and records consent only once paid', async () => {

@@ -11,7 +11,7 @@ export class ShopVisit extends Visit {
   code: string | undefined
   isExtended = false
   /** The orders made in this visit, oldest first. */
-  readonly orders = new Map<string, { seats: SeatCounts; token: string; payUrl: string | undefined }>()
+  readonly orders = new Map<string, { seats: SeatCounts; token: string }>()
 }
 
 export const findCode = (state: ReplicaState, typed: string | undefined): AccessCode | undefined =>

@@ -44,6 +44,7 @@ export interface ShopVenue extends AsyncDisposable {
 export async function startShopVenue(
   settings: Partial<ShopSettings> = {},
   floor?: number,
+  endpoints?: string[],
 ): Promise<ShopVenue> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
@@ -56,7 +57,11 @@ export async function startShopVenue(
     compare: [],
     success: [put(stripeProof.key(), stripeProof.encode({ at: instantOf(clock) }))],
   })
-  const start = () => startApp(cluster, { namespace: keys.namespace, dataDir, clock, stripeAt: stripe.url })
+  const start = () =>
+    startApp(
+      { endpoints: endpoints ?? cluster.endpoints },
+      { namespace: keys.namespace, dataDir, clock, stripeAt: stripe.url },
+    )
   let till = await start()
   let staff = till.page()
   await staff.session.setUp({ ...admin, operationId: newId() })

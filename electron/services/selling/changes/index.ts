@@ -62,6 +62,11 @@ type ServedOtherwise =
 
 type WithWrites = StepId & Pick<StepPlan, 'also'>
 
+interface OnlineCollection {
+  payments: readonly CollectionTender[]
+  guest: Pick<Order, 'buyer' | 'customerName' | 'isForGuest'> | undefined
+}
+
 /** All changes to an existing order. Each is one transaction, applied exactly once. */
 export interface OrderChanges
   extends Service<'orders', Exclude<ProcedureName<'orders'>, ServedOtherwise>, Approved> {
@@ -81,7 +86,9 @@ export interface OrderChanges
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, without waiting for a device. */
-  collectPaid(by: Approved, step: WithWrites & { payments: readonly CollectionTender[] }): Promise<Order>
+  collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
+  /** Like `collect`, for a card that was authorised online. It also names the buyer of an order from the online shop. */
+  collectOnline(by: Approved, step: StepId & OnlineCollection): Promise<Order>
   /** Like `settlePayment`, with the result that Stripe has reported. */
   settleStripePayment(by: Approved, step: WithWrites & CardPaymentResolution): Promise<Order>
   notePayment(by: Approved, step: WithWrites & { facts: StripeFacts }): Promise<Order>
@@ -196,8 +203,11 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
     correctTendered: (by, step) =>
       change('tendered-corrected', by, step, correctTenderedPlan({ ...step, ...limits() })),
     collect: (by, step) => change('sale', by, step, collectPlan(options, step)),
-    collectPaid: (by, step) =>
-      change('sale', by, step, withWrites(step, collectPlan(options, { ...step, isTaken: true }))),
+    collectPaid: (by, step) => change('sale', by, step, collectPlan(options, { ...step, isTaken: true })),
+    collectOnline: (by, { guest, ...step }) =>
+      change('sale', by, step, (order, numbers) =>
+        collectPlan(options, step)({ ...order, ...guest }, numbers),
+      ),
     deposit: (by, step) => change('deposit', by, step, depositPlan(connection, { ...step, terminalId })),
     extendReservation: (by, step) =>
       change('reservation-extended', by, step, extendPlan({ ...step, nowMs: clock.now() })),

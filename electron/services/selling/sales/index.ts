@@ -21,7 +21,7 @@ import { createSellAtOnce } from './at-once'
 import { goodsOf } from './goods'
 import { createOrderMaker } from './make-order'
 import { type ManualTicketSale, sellManualTicket } from './manual-ticket'
-import { actionOf, commitTxn, type Making, type SaleDetails } from './order-transactions'
+import { actionOf, commitTxn, type Making, numbered, type SaleDetails } from './order-transactions'
 import { priced, type SalesOptions, saleOf, spend, termsOf } from './sale'
 import { splitReservation } from './split-reservation'
 
@@ -103,8 +103,11 @@ export function createSales(options: SalesOptions): SalesService {
             }
             const order = await orders.make(orderId, () => ({
               deal: summaryOfSale(lines, what),
-              plan: page =>
-                commitTxn(options, page, saleOf(options, seller, orderId, { ...what, ...beside }), basket),
+              async plan(page) {
+                const sale = saleOf(options, seller, orderId, { ...what, ...beside })
+                const also = await seller.alsoWrite?.(numbered(sale, page.sequences).order)
+                return commitTxn(options, page, { ...sale, also }, basket)
+              },
               async refused([basketKv]) {
                 // The order and the sequences are unchanged. If the basket has changed, no copy of this attempt can still
                 // succeed.

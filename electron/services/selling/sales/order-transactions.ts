@@ -75,6 +75,7 @@ export interface SaleDetails extends SaleTerms {
   charges: Charges
   /** The gift cards and vouchers that the transaction compares and writes, besides the order, sequences and basket. */
   others: readonly Other[]
+  also?: Op[] | undefined
 }
 
 const actions = { sold: 'sale', paying: 'payment-begun', reserved: 'reservation' } as const
@@ -188,7 +189,7 @@ function saleOps(
     detail: { ...saleDetail(order), ...(sale.approvedBy && { approvedBy: sale.approvedBy }) },
   })
   const others = sale.others.flatMap(other => other.ops)
-  return { order, sequences, ops: [...writeOrder(undefined, order), ...others, ...ops] }
+  return { order, sequences, ops: [...writeOrder(undefined, order), ...others, ...(sale.also ?? []), ...ops] }
 }
 
 /** A transaction that creates an order. */

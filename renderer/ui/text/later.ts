@@ -54,6 +54,7 @@ export const {
   customersText,
   paperNumbersText,
   planFilesText,
+  planProblemsText,
   productionText,
   programsText,
   integrityCheckText,

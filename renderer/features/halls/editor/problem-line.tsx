@@ -4,7 +4,7 @@ import { type HallPlan, placesOf } from '#shared/halls/plan'
 import { type PlanProblem, problemsOf, stopsPublishing } from '#shared/halls/problems'
 import { classes } from '../../../ui/classes'
 import { planText } from '../../../ui/text'
-import { editorText } from '../../../ui/text/later'
+import { editorText, planProblemsText } from '../../../ui/text/later'
 import { nameOf } from './map/seat-words'
 
 export interface PlanCheck {
@@ -22,7 +22,7 @@ export function usePlanCheck(plan: HallPlan, licensedCapacity: number | undefine
 }
 
 function sentenceOf({ kind, count, limit = 0, name = '', seats: [first] }: PlanProblem): string {
-  return planText.problems[kind]({ count, limit, where: first ? nameOf(first) : name })
+  return planProblemsText.problems[kind]({ count, limit, where: first ? nameOf(first) : name })
 }
 
 const looks = {
@@ -51,11 +51,11 @@ interface ProblemLineProps extends PlanCheck {
 export function ProblemLine({ problems, places, unread, children }: ProblemLineProps) {
   const [worst, ...others] = problems
   const { Icon, look } = unread && !worst ? looks.warning : lookOf(worst)
-  const withoutProblem = unread ? `${planText.places(places)}.` : planText.isFine(places)
+  const withoutProblem = unread ? `${planText.places(places)}.` : planProblemsText.isFine(places)
   return (
     <div className={classes('flex min-h-9 shrink-0 items-center gap-2 border-line border-t px-3 py-1', look)}>
       <Icon size={16} aria-hidden className="shrink-0" />
-      <p role="status" aria-label={planText.check} className="min-w-0 grow text-label">
+      <p role="status" aria-label={planProblemsText.check} className="min-w-0 grow text-label">
         {worst ? sentenceOf(worst) : withoutProblem}
         {others.length > 0 && (
           <span title={others.map(sentenceOf).join('\n')} className="font-normal">

@@ -3,6 +3,7 @@ import { faultsOf, openQuestionsOf, type PlanImportPreview } from '#shared/halls
 import { problemsOf, stopsPublishing } from '#shared/halls/problems'
 import { planFilesText as text } from '#shared/languages/en/halls/files'
 import { planText } from '#shared/languages/en/halls/plan'
+import { planProblemsText } from '#shared/languages/en/halls/problems'
 import { harmless, type Imported } from '../kind'
 import { seatsAsRead } from './as-read'
 
@@ -18,7 +19,7 @@ export function obstaclesOf(
     .filter(({ kind }) => stopsPublishing[kind])
     .map(({ kind, count, limit = 0, name = '', seats: [one] }) => {
       const where = one ? planText.seatAt(one.section.name, one.row.label, one.seat.label) : name
-      return planText.problems[kind]({ count, limit, where })
+      return planProblemsText.problems[kind]({ count, limit, where })
     })
   if (allowsRejected) return problems
   return [

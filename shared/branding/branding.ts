@@ -15,10 +15,17 @@ export const venueContact = z.object({
   hours: z.string().max(400).optional(),
 })
 
-/** What makes pages, emails and tickets look like the venue's own. Its name and colour are in the venue's settings. */
-export const branding = venueContact.extend({
+export const legalPage = z.enum(['terms', 'privacy'])
+export type LegalPage = z.infer<typeof legalPage>
+
+export const brandingTexts = venueContact.extend({
   terms: z.string().max(30_000).optional(),
   privacy: z.string().max(30_000).optional(),
+})
+export type BrandingTexts = z.infer<typeof brandingTexts>
+
+/** What makes pages, emails and tickets look like the venue's own. Its name and colour are in the venue's settings. */
+export const branding = brandingTexts.extend({
   logo: pictureHash.optional(),
   /** By production. */
   pictures: z.record(id, productionPicture).optional(),

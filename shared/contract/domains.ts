@@ -7,6 +7,7 @@ export { audienceDeskContract as audienceDesk } from '../audience/staff-contract
 export { backupsContract as backups } from '../backups/contract'
 export { rescueContract as rescue } from '../backups/rescue-contract'
 export { systemContract as system } from '../base/system-contract'
+export { brandingContract as branding } from '../branding/contract'
 export { cancellingContract as cancelling } from '../cancelling/contract'
 export { cardTerminalContract as cardTerminal } from '../cards/contract'
 export { clusterContract as cluster } from '../cluster/contract'

@@ -2,6 +2,7 @@ import type { z } from 'zod'
 import { accountRefusals } from '../accounts/refusals'
 import { audienceRefusals } from '../audience/refusals'
 import { callRefusals } from '../base/refusals'
+import { brandingRefusals } from '../branding/refusals'
 import { clusterRefusals } from '../cluster/refusals'
 import { codeRefusals } from '../codes/refusals'
 import { computersRefusals } from '../computers/refusals'
@@ -29,6 +30,7 @@ export const refusals = {
   ...accessRefusals,
   ...accountRefusals,
   ...audienceRefusals,
+  ...brandingRefusals,
   ...callRefusals,
   ...clusterRefusals,
   ...computersRefusals,

@@ -51,6 +51,9 @@ export const venueActions = {
   }),
   /** Written only by releases up to 0.11.0. */
   'signing-device-set': z.object({ device: text.nullable() }),
+  'branding-set': z.object({ fields: z.array(text) }),
+  'logo-set': z.object({ hash: text.nullable() }),
+  'picture-set': z.object({ productionId: text, hash: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
   'shop-set': z.object({ terminalId: text.nullable(), address: text.nullable() }),
   'stripe-account-set': z.object({ accountId: text.nullable() }),

@@ -3,6 +3,7 @@ import { accountsCapability } from '../../services/accounts'
 import { apiCapability, type OpenSites } from '../../services/api'
 import { audienceCapability, leftOrdersCapability } from '../../services/audience'
 import { backupsCapability, type Recovery } from '../../services/backups'
+import { brandingCapability } from '../../services/branding'
 import { cancellingCapability } from '../../services/cancelling'
 import { cardsCapability } from '../../services/cards'
 import { clusterCapability } from '../../services/cluster'
@@ -69,6 +70,7 @@ const lowerFloors = [
 export const floors = [
   ...lowerFloors,
   [
+    brandingCapability,
     doorCapability,
     eventsCapability,
     movesCapability,

@@ -39,6 +39,12 @@ export async function readPicture(
   }
 }
 
+/** For the staff's and the kiosk's pages, which have only their connection to the till. */
+export async function pictureUrl(sources: Uses<'connection' | 'replica'>, hash: string) {
+  const picture = await readPicture(sources, hash)
+  return { url: picture && `data:${picture.type};base64,${picture.bytes.toString('base64')}` }
+}
+
 async function fromCluster(connection: Connection, hash: string): Promise<Picture | undefined> {
   const kv = await connection.get(keyspace.picture.key(hash))
   const stored = kv && keyspace.picture.decode(kv.value)

@@ -7,6 +7,7 @@ import type { Computer } from '../../terminal/computer'
 import { raiseFor, raiseFormatVersion } from '../../terminal/raise-format-version'
 import type { TerminalParts } from '../../terminal/uses'
 import { stockShop } from './shop'
+import type { Demo } from './venue/editions'
 
 /** A fixed seed makes the demo venue the same everywhere, except for its dates. */
 const seed = 1
@@ -39,6 +40,7 @@ export async function fillWithDemo(
   // Like every new venue, the demo starts at this release's format version.
   await raiseFor(terminal, demoIn(settingOf(replica.state, 'demo')?.edition).admin, formatVersions.changes)
   await keepLaterReservations(terminal)
+  await addBranding(terminal, demoIn(settingOf(replica.state, 'demo')?.edition))
   await stockShop(terminal)
   return loaded.outcome === 'loaded' ? loaded.users : 0
 }
@@ -49,4 +51,12 @@ async function keepLaterReservations({ connection, replica }: TerminalParts) {
   const { audience } = keyspace.config
   const rules = audience.encode({ ...usualAudienceRules, reserveLaterForMs: 48 * 3_600_000 })
   await connection.txn({ compare: [absent(audience.key())], success: [put(audience.key(), rules)] })
+}
+
+/** Pictures need the upgraded format version too. */
+async function addBranding({ connection, replica }: TerminalParts, demo: Demo) {
+  if (venueFormatVersion(replica.state) < formatVersions.entries) return
+  const { brandingTxn } = await import('./venue/branding')
+  const { succeeded, revision } = await connection.txn(brandingTxn(demo))
+  if (succeeded) await replica.reached(revision)
 }

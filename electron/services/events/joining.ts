@@ -6,6 +6,7 @@ import type { ReplicaState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { caughtUp } from '../../terminal/caught-up'
 import type { RecordChange } from '../../terminal/edit-record'
+import { bringingPicture } from '../branding'
 import { bringingCharges } from '../settings'
 import { editEvent } from './edits'
 import { knownEvents } from './known-events'
@@ -32,10 +33,13 @@ export async function joinProduction(
     await editEvent(options, by, eventId, async value => {
       const own = value.productionId
       if (own === productionId || (own && counts.get(own) !== 1)) return { value }
+      if (counts.has(productionId)) return givenTo(value, productionId)
+      const charges = await bringingCharges(options.connection, productionOf(value), productionId)
+      const picture = await bringingPicture(options.connection, productionOf(value), productionId)
       return {
         ...givenTo(value, productionId),
-        ...(!counts.has(productionId) &&
-          (await bringingCharges(options.connection, productionOf(value), productionId))),
+        compare: [...charges.compare, ...picture.compare],
+        also: [...(charges.also ?? []), ...picture.also],
       }
     })
 }

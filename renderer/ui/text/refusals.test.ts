@@ -19,6 +19,7 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   MAIL_CODE_WRONG: { triesLeft: 4 },
   MAIL_CODE_OVER: {},
   SHOP_CLOSED: {},
+  PICTURE_UNUSABLE: { why: 'wrong-type' },
   CODE_NOT_ACCEPTED: { index: 0 },
   TOO_MANY_TRIES: { retryAfterMs: 60_000 },
   STRIPE_FAILED: { why: 'unreachable' },

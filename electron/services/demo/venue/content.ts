@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { id, nameId } from '#shared/base/ids'
 import { amountMinor, currency } from '#shared/base/money'
+import { brandingTexts } from '#shared/branding/branding'
 import { article } from '#shared/codes/goods-contract'
 import { profile } from '#shared/customers/profile'
 import { letterWording } from '#shared/donors/contract'
@@ -79,6 +80,7 @@ const venue = z.strictObject({
     boxOfficeOpensAt: clockTime,
     boxOfficeOpenHours: count,
   }),
+  brandingTexts,
   invoiceTown: z
     .strictObject(invoiceBuyer.shape)
     .pick({ postalCode: true, city: true, state: true, country: true }),
@@ -242,6 +244,7 @@ export function demoFiles(reword = (text: string) => text) {
   if (!managersTill) throw new Error('resources/demo: no till is run by a manager')
   return {
     ...house,
+    reword,
     productions: read(programme, programmeFile).productions,
     lastSeason: read(programme, lastSeasonFile).productions,
     people: read(customers, customersFile),

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { PDFDocument, SvgCanvas } from '@napi-rs/canvas'
+import { canvasLibrary } from '../../../platform/canvas-library'
 import { type CanvasLibrary, createFallback, type Fallback } from './fallback'
 import type { FontFile } from './font-file'
 import { cssFont, isSimple, registerOwnFonts } from './own-fonts'
@@ -43,9 +44,7 @@ export async function loadCanvas(words?: string): Promise<CanvasLibrary> {
 }
 
 async function load(): Promise<Loaded> {
-  // Without this setting, the library opens every system font when it loads, which blocks sales.
-  process.env.DISABLE_SYSTEM_FONTS_LOAD = '1'
-  const library = await import('@napi-rs/canvas')
+  const library = await canvasLibrary()
   await registerOwnFonts(library.GlobalFonts)
   const fonts: FontFile[] = []
   const search = async () => {

@@ -2,6 +2,7 @@ import type { Catalogue } from '../..'
 
 export const thing: Catalogue['messages']['thing'] = {
   customer: 'Kunde',
+  branding: 'Logo und Kontaktdaten',
   date: 'Datum',
   retention: 'Aufbewahrung',
   window: 'Publikumsfenster',

@@ -3,6 +3,7 @@ import type { RefusalTexts } from '../../sentence'
 import { accountSentences } from './accounts'
 import { audienceSentences } from './audience'
 import { callSentences } from './base'
+import { brandingSentences } from './branding'
 import { clusterSentences } from './cluster'
 import { codeSentences } from './codes'
 import { computersSentences } from './computers'
@@ -24,6 +25,7 @@ export const refusalText: RefusalTexts<typeof refusals> = {
   ...accessSentences,
   ...accountSentences,
   ...audienceSentences,
+  ...brandingSentences,
   ...callSentences,
   ...clusterSentences,
   ...codeSentences,

@@ -1,6 +1,7 @@
 /** Names for unnamed things in conflict and limit messages. */
 export const thing = {
   customer: 'customer',
+  branding: 'logo and contact details',
   date: 'date',
   retention: 'retention',
   window: 'kiosk',

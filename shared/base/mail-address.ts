@@ -16,6 +16,8 @@ export function withPlainDomain(address: string): string {
   return URL.canParse(url) ? `${mailbox}@${new URL(url).hostname}` : address
 }
 
+export const isMailAddress = (text: string): boolean => shape.test(text) && hasPlainDomain(withPlainDomain(text))
+
 /**
  * The shared schema for email addresses. It accepts a single address without a display name, and rejects anything that
  * could end a header or start a second address. Unicode and Punycode domains give the same result.
@@ -25,5 +27,5 @@ export const mailAddress = z
   .trim()
   .overwrite(withPlainDomain)
   .max(254)
-  .refine(address => shape.test(address) && hasPlainDomain(address), 'Invalid email address')
+  .refine(isMailAddress, 'Invalid email address')
   .meta({ format: 'email' })

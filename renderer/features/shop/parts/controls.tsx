@@ -3,6 +3,7 @@ import { type ComponentProps, type ReactNode, useEffect, useId, useRef } from 'r
 import { Link } from 'wouter'
 import { classes } from '../../../ui/classes'
 import { useShop } from '../state/venue'
+import { text } from '../words'
 
 export { cardLook, Key as Button } from '../../audience/parts/controls'
 
@@ -75,18 +76,19 @@ export const Notice = ({ tone = 'plain', role, what, next, children }: NoticePro
 
 interface FieldProps extends ComponentProps<'input'> {
   label: string
+  hidesLabel?: boolean
   hint?: string
   error?: string | undefined
   onValue(value: string): void
 }
 
 /** @param children a button beside the field */
-export function Field({ label, hint, error, onValue, children, ...input }: FieldProps) {
+export function Field({ label, hidesLabel, hint, error, onValue, children, ...input }: FieldProps) {
   const id = useId()
   const note = error ?? hint
   return (
     <div className="grid gap-1">
-      <label htmlFor={id} className="font-semibold">
+      <label htmlFor={id} className={hidesLabel ? 'sr-only' : 'font-semibold'}>
         {label}
       </label>
       <div className="flex gap-2 *:shrink-0">
@@ -97,7 +99,7 @@ export function Field({ label, hint, error, onValue, children, ...input }: Field
           aria-invalid={error !== undefined}
           aria-describedby={`${id}-note`}
           onChange={event => onValue(event.target.value)}
-          className="h-10 w-0 grow rounded-control border border-line-control bg-surface px-3 font-normal text-tender aria-invalid:border-danger"
+          className="h-10 w-0 grow rounded-control border border-line-control bg-surface px-3 font-normal text-tender placeholder:text-ink-faint aria-invalid:border-danger"
           {...input}
         />
         {children}
@@ -112,3 +114,15 @@ export function Field({ label, hint, error, onValue, children, ...input }: Field
     </div>
   )
 }
+
+/** A line of a bill. */
+export const Amount = ({ label, className, children }: { label: string; className?: string; children: string }) => (
+  <p className={classes('flex justify-between gap-3', className)}>
+    <bdi>{label}</bdi> <span className="figures shrink-0">{children}</span>
+  </p>
+)
+
+/** It is not of the type `email`, because Chromium would rewrite an international domain while it is being typed. */
+export const EmailField = (props: Omit<FieldProps, 'label'>) => (
+  <Field name="email" label={text.email} inputMode="email" autoComplete="email" autoCapitalize="none" maxLength={254} required {...props} />
+)

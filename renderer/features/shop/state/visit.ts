@@ -9,7 +9,7 @@ type Visit = ShopOutput<'visit'>
 interface VisitState extends Visit {
   /** When the basket expires, by this device's clock. */
   endsAtMs: number
-  /** The tickets of a basket that has expired, until the customer chooses again. */
+  /** The tickets of a basket that has expired or been lost, until the customer chooses again. */
   expired?: CustomerTicket[]
   /** Set while the customer waits for their turn. */
   waiting?: { position: number; leave(): void }
@@ -40,10 +40,9 @@ export async function refreshVisit(): Promise<void> {
   const asked = changes
   const visit = await shop.visit({}).catch(() => undefined)
   if (!visit || asked !== changes) return
-  const { basket, endsAtMs } = useVisit.getState()
+  const { basket } = useVisit.getState()
   const isOrdered = visit.orders.some(({ orderId }) => orderId === basket?.orderId)
-  if (basket && !visit.basket && !isOrdered && endsAtMs < Date.now() + 5_000)
-    useVisit.setState({ expired: basket.lines })
+  if (basket && !visit.basket && !isOrdered) useVisit.setState({ expired: basket.lines })
   show({ code: undefined, ...visit })
 }
 

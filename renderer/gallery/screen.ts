@@ -9,6 +9,7 @@ import type { KioskState } from '../features/audience/state/visit'
 import { connectBy } from '../transport'
 import type { TransportConnection } from '../transport/line'
 import { answersIn, recordingFor } from './answers'
+import { openShop } from './open-shop'
 import { states } from './states'
 
 const procedures = contract as unknown as Record<string, Record<string, AnyContractProcedure>>
@@ -129,7 +130,11 @@ async function openAudience(guest: Partial<KioskState>) {
   await import('../audience')
 }
 
-const opened = state.guest ? openAudience(state.guest(recording)) : import('../main')
+const opened = state.shop
+  ? openShop(path, state.shop(recording), asked)
+  : state.guest
+    ? openAudience(state.guest(recording))
+    : import('../main')
 void opened
   .then(() => (state.submits ? submit(state.submits) : paste(state.pastes)))
   .then(() => press(state.keys ?? [], state.scans))

@@ -1,5 +1,6 @@
 import type { Refusal } from '#shared/contract/refusals'
 import type { Catalogue } from '#shared/languages/index'
+import type { ShopOutput, ShopProcedure } from '#shared/shop/contract'
 import type { Role } from '#shared/users/roles'
 import type { KioskState } from '../features/audience/state/visit'
 import type { Recording } from './recording'
@@ -13,6 +14,8 @@ export interface GalleryState {
   path: string
   /** Shows the kiosk instead of the staff UI, with this customer using it. */
   guest?(recording: Recording): Partial<KioskState>
+  /** Shows the online shop instead of the staff UI, with these responses. */
+  shop?(recording: Recording): { [Name in ShopProcedure]?: ShopOutput<Name> }
   /** The signed-in role. Defaults to admin. */
   role?: Role | 'nobody'
   /** The venue's country, with its usual conventions. `?country=US` in the URL overrides it. */

@@ -16,7 +16,8 @@ export function withPlainDomain(address: string): string {
   return URL.canParse(url) ? `${mailbox}@${new URL(url).hostname}` : address
 }
 
-export const isMailAddress = (text: string): boolean => shape.test(text) && hasPlainDomain(withPlainDomain(text))
+export const isMailAddress = (text: string): boolean =>
+  shape.test(text) && hasPlainDomain(withPlainDomain(text))
 
 /**
  * The shared schema for email addresses. It accepts a single address without a display name, and rejects anything that

@@ -170,6 +170,8 @@ export const shopContract = {
   availability: call
     .input(z.strictObject({ eventId: id }))
     .output(z.object({ performance, states: z.record(z.string(), z.string()) })),
+  /** The performance as an iCalendar file. */
+  calendar: call.input(z.strictObject({ eventId: id })).output(z.object({ text: z.string() })),
 
   visit: call.input(nothing).output(visit),
   /** Applies an access code to the rest of the visit. */

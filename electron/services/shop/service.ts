@@ -1,6 +1,10 @@
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
+import { calendarOf } from '#shared/events/calendar'
 import type { ShopInput, ShopOutput, ShopProcedure } from '#shared/shop/contract'
+import { placeIn } from '../../data/replica'
+import { instantOf } from '../../platform/clock'
+import { requireListed } from '../audience'
 import { openBaskets } from './baskets'
 import { createCatalogue } from './catalogue'
 import { createCheckout, type Guess } from './checkout'
@@ -70,6 +74,10 @@ export async function openShop(parts: ShopParts): Promise<ShopService> {
     production: ({ productionId }, caller) => catalogue.production(productionId, codeOf(caller)),
     performance: ({ eventId }, caller) => catalogue.performance(eventId, codeOf(caller)),
     availability: ({ eventId }, caller) => catalogue.availability(eventId, codeOf(caller)),
+    calendar({ eventId }) {
+      const event = requireListed(parts, eventId)
+      return { text: calendarOf([{ event, place: placeIn(replica.state, event) }], instantOf(clock)) }
+    },
 
     visit: (_, caller) => shown(visits.find(caller)),
     async enterCode({ code }, caller) {

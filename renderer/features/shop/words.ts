@@ -5,7 +5,7 @@ import type { Language } from '#shared/base/language'
 import { isAmericanEnglish } from '#shared/base/region'
 import { namesIn } from '#shared/base/venue-languages'
 import { seatOf } from '#shared/halls/place-label'
-import type * as english from '#shared/languages/en/shop'
+import type * as english from '#shared/languages/en/shop/index'
 import { withRegionalFormat } from '#shared/languages/regional'
 import type { ShopOutput } from '#shared/shop/contract'
 

@@ -18,7 +18,11 @@ export function BasketLines({ basket: { lines, currency } }: { basket: CustomerB
         <h3>
           <bdi className="block text-tender">{named(eventName)}</bdi> {momentOf(eventStart)}
         </h3>
-        <Link href={shopPaths.performance(eventId)} aria-label={`${text.basket.change}: ${named(eventName)}, ${momentOf(eventStart)}`} className={`${linkLook} -my-2.5 shrink-0 py-2.5`}>
+        <Link
+          href={shopPaths.performance(eventId)}
+          aria-label={`${text.basket.change}: ${named(eventName)}, ${momentOf(eventStart)}`}
+          className={`${linkLook} -my-2.5 shrink-0 py-2.5`}
+        >
           {text.basket.change}
         </Link>
       </div>
@@ -28,7 +32,8 @@ export function BasketLines({ basket: { lines, currency } }: { basket: CustomerB
           .map(line => (
             <li key={`${line.areaId} ${line.slot}`} className="-mr-3 flex items-center">
               <p className="grow pr-2">
-                <bdi className="block">{placeOf(line)}</bdi> <bdi className="text-ink-soft">{named(line.priceName)}</bdi>
+                <bdi className="block">{placeOf(line)}</bdi>{' '}
+                <bdi className="text-ink-soft">{named(line.priceName)}</bdi>
               </p>
               <span className="figures shrink-0">{money(line.priceMinor, currency)}</span>
               <Button

@@ -51,7 +51,11 @@ function Checkout({ basket }: { basket: CustomerBasket }) {
       <BackLink href={shopPaths.programme}>{say.addMore}</BackLink>
       <Title>{say.title}</Title>
       <div className="grid items-start gap-4 md:grid-cols-2 lg:gap-6">
-        <section tabIndex={-1} aria-label={text.basket.title} className={`${cardLook} grid gap-3 p-4 outline-none!`}>
+        <section
+          tabIndex={-1}
+          aria-label={text.basket.title}
+          className={`${cardLook} grid gap-3 p-4 outline-none!`}
+        >
           <div className="flex flex-wrap items-center justify-between gap-x-3">
             <h2 className="text-title">{text.basket.title}</h2>
             <Timer />
@@ -62,14 +66,24 @@ function Checkout({ basket }: { basket: CustomerBasket }) {
             {codes.map(code => (
               <p key={code} className="flex items-center justify-between rounded-control bg-ok-soft pl-3">
                 <bdi>{code}</bdi>
-                <Button kind="quiet" icon={X} aria-label={words.guestText.basket.remove(code)} onClick={() => edit({ codes: codes.filter(other => other !== code) })} />
+                <Button
+                  kind="quiet"
+                  icon={X}
+                  aria-label={words.guestText.basket.remove(code)}
+                  onClick={() => edit({ codes: codes.filter(other => other !== code) })}
+                />
               </p>
             ))}
           </div>
           <Problem failure={failure} />
           {value && failure === undefined && <Bill bill={value.bill} />}
         </section>
-        <DetailsForm basket={basket} bill={value?.key === key ? value.bill : undefined} billFailure={failure} onRefused={reload} />
+        <DetailsForm
+          basket={basket}
+          bill={value?.key === key ? value.bill : undefined}
+          billFailure={failure}
+          onRefused={reload}
+        />
       </div>
     </>
   )
@@ -89,7 +103,11 @@ function Bill({ bill }: { bill: ShopOutput<'quote'> }) {
       {addedTaxes.map(({ name, amountMinor }) => row(name, amountMinor))}
       {donationMinor > 0 && row(say.donation, donationMinor)}
       {row(words.guestText.basket.total, bill.totalMinor, 'text-title')}
-      {feeMinor > 0 && <p className="text-right text-ink-soft">{words.guestText.basket.withFees(money(feeMinor, currency))}</p>}
+      {feeMinor > 0 && (
+        <p className="text-right text-ink-soft">
+          {words.guestText.basket.withFees(money(feeMinor, currency))}
+        </p>
+      )}
       {giftMinor > 0 && [row(say.giftCard, -giftMinor), row(say.leftToPay, bill.cardMinor, 'text-tender')]}
     </div>
   )

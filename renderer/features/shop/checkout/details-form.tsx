@@ -24,7 +24,12 @@ interface DetailsFormProps {
   onRefused(): void
 }
 
-export function DetailsForm({ basket: { orderId, currency }, bill, billFailure, onRefused }: DetailsFormProps) {
+export function DetailsForm({
+  basket: { orderId, currency },
+  bill,
+  billFailure,
+  onRefused,
+}: DetailsFormProps) {
   const venue = useVenue()
   const language = useShop(state => state.language) ?? 'en'
   const draft = useDraft()
@@ -42,7 +47,18 @@ export function DetailsForm({ basket: { orderId, currency }, bill, billFailure, 
   async function pay({ totalMinor, cardMinor }: ShopOutput<'quote'>) {
     const { name, email, codes, donationMinor, wantsNewsletter } = draft
     try {
-      const { token, payUrl } = await shop.pay({ name, email, codes, donationMinor, wantsNewsletter, acceptsTerms: true, orderId, totalMinor, cardMinor, language })
+      const { token, payUrl } = await shop.pay({
+        name,
+        email,
+        codes,
+        donationMinor,
+        wantsNewsletter,
+        acceptsTerms: true,
+        orderId,
+        totalMinor,
+        cardMinor,
+        language,
+      })
       edit({ orderToken: token })
       if (payUrl) location.assign(payUrl)
       else navigate(shopPaths.order(token), { replace: true })
@@ -69,17 +85,36 @@ export function DetailsForm({ basket: { orderId, currency }, bill, billFailure, 
   }
 
   return (
-    <form noValidate onSubmit={submit} aria-label={say.details} className={`${cardLook} grid grid-cols-1 gap-4 p-4`}>
+    <form
+      noValidate
+      onSubmit={submit}
+      aria-label={say.details}
+      className={`${cardLook} grid grid-cols-1 gap-4 p-4`}
+    >
       <h2 className="text-title">{say.details}</h2>
-      <Field name="name" label={say.name} autoComplete="name" maxLength={120} required value={draft.name} onValue={name => edit({ name })} error={shown?.name} />
+      <Field
+        name="name"
+        label={say.name}
+        autoComplete="name"
+        maxLength={120}
+        required
+        value={draft.name}
+        onValue={name => edit({ name })}
+        error={shown?.name}
+      />
       <EmailField value={draft.email} onValue={email => edit({ email })} error={shown?.email} />
       {venue.donationsMinor.length > 0 && (
         <div className="grid gap-2">
-          <p aria-hidden className="font-semibold">{say.donate}</p>
+          <p aria-hidden className="font-semibold">
+            {say.donate}
+          </p>
           <Choices
             label={say.donate}
             value={String(draft.donationMinor)}
-            options={[0, ...venue.donationsMinor].map(minor => [String(minor), minor ? money(minor, currency, 'short') : say.noDonation])}
+            options={[0, ...venue.donationsMinor].map(minor => [
+              String(minor),
+              minor ? money(minor, currency, 'short') : say.noDonation,
+            ])}
             onValue={minor => edit({ donationMinor: Number(minor) })}
             className="flex-wrap"
           />
@@ -90,7 +125,11 @@ export function DetailsForm({ basket: { orderId, currency }, bill, billFailure, 
           {say.newsletter(venue.name)}
         </Tick>
         {venue.hasTerms && (
-          <Tick isTicked={draft.acceptsTerms} onTicked={acceptsTerms => edit({ acceptsTerms })} error={shown?.terms}>
+          <Tick
+            isTicked={draft.acceptsTerms}
+            onTicked={acceptsTerms => edit({ acceptsTerms })}
+            error={shown?.terms}
+          >
             {say.accept}
           </Tick>
         )}
@@ -100,8 +139,17 @@ export function DetailsForm({ basket: { orderId, currency }, bill, billFailure, 
         </p>
       </div>
       <Problem failure={failure} />
-      <Button type="submit" kind="primary" isLarge icon={bill?.cardMinor === 0 ? undefined : Lock} aria-busy={isBusy || !bill} isOff={billFailure !== undefined}>
-        {bill?.cardMinor === 0 ? say[bill.giftMinor > 0 ? 'payByGift' : 'bookFree'] : say.pay(bill ? money(bill.cardMinor, currency) : '…')}
+      <Button
+        type="submit"
+        kind="primary"
+        isLarge
+        icon={bill?.cardMinor === 0 ? undefined : Lock}
+        aria-busy={isBusy || !bill}
+        isOff={billFailure !== undefined}
+      >
+        {bill?.cardMinor === 0
+          ? say[bill.giftMinor > 0 ? 'payByGift' : 'bookFree']
+          : say.pay(bill ? money(bill.cardMinor, currency) : '…')}
       </Button>
       {bill?.cardMinor !== 0 && <p className="text-center text-ink-soft text-meta">{say.viaStripe}</p>}
     </form>
@@ -114,11 +162,22 @@ const LegalLink = ({ page }: { page: 'terms' | 'privacy' }) => (
   </a>
 )
 
-function Tick(props: { isTicked: boolean; onTicked(isTicked: boolean): void; error?: string | undefined; children: ReactNode }) {
+function Tick(props: {
+  isTicked: boolean
+  onTicked(isTicked: boolean): void
+  error?: string | undefined
+  children: ReactNode
+}) {
   const { isTicked, onTicked, error, children } = props
   return (
     <label className="flex cursor-pointer gap-3 py-2">
-      <input type="checkbox" checked={isTicked} onChange={event => onTicked(event.target.checked)} aria-invalid={error !== undefined} className="size-5 shrink-0 accent-accent-fill" />
+      <input
+        type="checkbox"
+        checked={isTicked}
+        onChange={event => onTicked(event.target.checked)}
+        aria-invalid={error !== undefined}
+        className="size-5 shrink-0 accent-accent-fill"
+      />
       <span>
         {children} {error && <strong className="block font-medium text-danger">{error}</strong>}
       </span>

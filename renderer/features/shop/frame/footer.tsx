@@ -12,7 +12,10 @@ export function Footer() {
   const contacts = [
     [phone, `tel:${phone?.replace(/\(0\)|[^\d+]/g, '')}`],
     [email, `mailto:${email}`],
-    [website?.replace(/^https?:\/\/|\/$/g, ''), /^https?:\/\//.test(website ?? '') ? website : `https://${website}`],
+    [
+      website?.replace(/^https?:\/\/|\/$/g, ''),
+      /^https?:\/\//.test(website ?? '') ? website : `https://${website}`,
+    ],
   ]
   const pages = [
     [text.find.title, shopPaths.findTickets],
@@ -25,15 +28,33 @@ export function Footer() {
         <address className="not-italic">
           <bdi className={`${headingLook} block`}>{name}</bdi>
           <bdi className="block pb-1">{addressLine}</bdi>
-          {contacts.map(([label, href]) => label && <a key={href} href={href} className={itemLook}>{label}</a>)}
+          {contacts.map(
+            ([label, href]) =>
+              label && (
+                <a key={href} href={href} className={itemLook}>
+                  {label}
+                </a>
+              ),
+          )}
         </address>
         {hours && (
           <div>
             <h2 className={headingLook}>{text.hours}</h2>
-            <p dir="auto" className="whitespace-pre-line">{hours}</p>
+            <p dir="auto" className="whitespace-pre-line">
+              {hours}
+            </p>
           </div>
         )}
-        <nav>{pages.map(([label, href]) => label && <Link key={href} href={href} className={itemLook}>{label}</Link>)}</nav>
+        <nav>
+          {pages.map(
+            ([label, href]) =>
+              label && (
+                <Link key={href} href={href} className={itemLook}>
+                  {label}
+                </Link>
+              ),
+          )}
+        </nav>
       </div>
     </footer>
   )

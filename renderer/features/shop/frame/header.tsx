@@ -7,7 +7,8 @@ import { chooseLanguage, useShop, useVenue } from '../state/venue'
 import { tell } from '../state/visit'
 import { text } from '../words'
 
-const controlLook = 'flex min-h-10 min-w-10 shrink-0 items-center justify-center gap-1.5 rounded-control font-medium sm:px-2'
+const controlLook =
+  'flex min-h-10 min-w-10 shrink-0 items-center justify-center gap-1.5 rounded-control font-medium sm:px-2'
 
 export function Header() {
   const { name, logo, isPractice } = useVenue()
@@ -16,9 +17,18 @@ export function Header() {
     <header>
       <div className="bg-(--color-marquee) text-on-accent [--focus:#fff]">
         <div className={`${columnLook} flex items-center gap-1 py-2 sm:py-3`}>
-          <Link href={shopPaths.programme} className="mr-auto flex min-h-10 min-w-0 items-center gap-3 text-tender sm:text-title">
+          <Link
+            href={shopPaths.programme}
+            className="mr-auto flex min-h-10 min-w-0 items-center gap-3 text-tender sm:text-title"
+          >
             {/* Logos are drawn for white paper. */}
-            {logo && <img src={shopPaths.picture(logo)} alt="" className="h-10 max-w-24 shrink-0 rounded-key bg-[#fff] object-contain p-1" />}
+            {logo && (
+              <img
+                src={shopPaths.picture(logo)}
+                alt=""
+                className="h-10 max-w-24 shrink-0 rounded-key bg-[#fff] object-contain p-1"
+              />
+            )}
             <bdi className="line-clamp-2">{name || text.toProgramme}</bdi>
           </Link>
           <Link href={shopPaths.findTickets} className={controlLook}>
@@ -43,7 +53,9 @@ export function Header() {
           </div>
         </div>
       </div>
-      {isPractice && <p className="bg-warn-soft px-4 py-1.5 text-center text-meta text-warn">{text.practice}</p>}
+      {isPractice && (
+        <p className="bg-warn-soft px-4 py-1.5 text-center text-meta text-warn">{text.practice}</p>
+      )}
     </header>
   )
 }

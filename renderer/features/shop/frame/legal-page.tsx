@@ -10,7 +10,9 @@ export function LegalPage({ page }: { page: 'terms' | 'privacy' }) {
   return (
     <>
       <Title>{text[page]}</Title>
-      <p dir="auto" className="max-w-prose whitespace-pre-line leading-relaxed">{value.text}</p>
+      <p dir="auto" className="max-w-prose whitespace-pre-line leading-relaxed">
+        {value.text}
+      </p>
     </>
   )
 }

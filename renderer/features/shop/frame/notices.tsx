@@ -16,7 +16,9 @@ export function Alerts() {
   const { failure, basket, expired } = useVisit()
   const secondsLeft = useSecondsLeft()
   const say = text.basket
-  const close = (onClick: () => void) => <Button kind="quiet" icon={X} aria-label={words.guestText.close} onClick={onClick} />
+  const close = (onClick: () => void) => (
+    <Button kind="quiet" icon={X} aria-label={words.guestText.close} onClick={onClick} />
+  )
   return (
     <div className="sticky top-2 z-10 grid gap-2 empty:hidden">
       {failure !== undefined && (

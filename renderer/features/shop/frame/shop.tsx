@@ -57,9 +57,13 @@ export function Shop() {
         <Page key={path}>
           <Switch>
             <Route path={shopPaths.programme} component={ProgrammePage} />
-            <Route<{ id: string }> path={shopPaths.production(':id')}>{({ id }) => <ProductionPage productionId={id} />}</Route>
+            <Route<{ id: string }> path={shopPaths.production(':id')}>
+              {({ id }) => <ProductionPage productionId={id} />}
+            </Route>
             <Route path={shopPaths.checkout} component={CheckoutPage} />
-            <Route<{ token: string }> path={shopPaths.order(':token')}>{({ token }) => <OrderPage token={token} />}</Route>
+            <Route<{ token: string }> path={shopPaths.order(':token')}>
+              {({ token }) => <OrderPage token={token} />}
+            </Route>
             <Route path={shopPaths.findTickets} component={FindTicketsPage} />
             <Route path={shopPaths.terms}>{() => <LegalPage page="terms" />}</Route>
             <Route path={shopPaths.privacy}>{() => <LegalPage page="privacy" />}</Route>

@@ -23,9 +23,14 @@ export function WaitingRoom() {
         <div className="grid justify-items-center gap-4">
           <Hourglass aria-hidden className="size-8 text-accent motion-safe:animate-pulse" />
           {/* It takes the focus in place of the button, so that a second press of Enter does not leave the queue. */}
-          <h2 id={id} tabIndex={-1} className="text-figure outline-none!">{say.title}</h2>
+          <h2 id={id} tabIndex={-1} className="text-figure outline-none!">
+            {say.title}
+          </h2>
           <p role="status">
-            {say.position} <strong className="figures block text-accent text-change">{words.format.count(waiting.position)}</strong>
+            {say.position}{' '}
+            <strong className="figures block text-accent text-change">
+              {words.format.count(waiting.position)}
+            </strong>
           </p>
           <p className="text-ink-soft">{say.why}</p>
           <Button onClick={waiting.leave}>{say.leave}</Button>

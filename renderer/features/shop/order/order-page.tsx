@@ -1,4 +1,4 @@
-import { CalendarPlus, CircleAlert, CircleCheck, Clock, Download } from 'lucide-react'
+import { CircleAlert, CircleCheck, Clock, Download } from 'lucide-react'
 import { useEffect } from 'react'
 import { comingIn } from '#shared/audience/coming'
 import type { ShopOutput } from '#shared/shop/contract'
@@ -11,6 +11,7 @@ import { useCall } from '../state/use-call'
 import { useLoaded } from '../state/use-loaded'
 import { refreshVisit } from '../state/visit'
 import { money, text, timeOf, words } from '../words'
+import { download } from './download'
 import { OrderedPerformance } from './ordered-performance'
 
 type Order = ShopOutput<'order'>
@@ -28,10 +29,13 @@ function statusOf(order: Order) {
   return { ...(comingIn(order).length > 0 ? say.paid(isEmailed) : say.over), Icon: CircleCheck }
 }
 
-function download({ fileName, base64 }: ShopOutput<'ticketsPdf'>, type: string): void {
-  const bytes = Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))
-  const href = URL.createObjectURL(new Blob([bytes], { type }))
-  Object.assign(document.createElement('a'), { href, download: fileName }).click()
+async function downloadTickets(token: string): Promise<void> {
+  const { fileName, base64 } = await shop.ticketsPdf({ token })
+  download(
+    Uint8Array.from(atob(base64), letter => letter.charCodeAt(0)),
+    'application/pdf',
+    fileName,
+  )
 }
 
 export default function OrderPage({ token }: { token: string }) {
@@ -44,7 +48,12 @@ export default function OrderPage({ token }: { token: string }) {
   }, [payment, token])
   const say = text.order
   // The customer may just have paid, and must not think that they need to pay again.
-  if (!order) return failure !== undefined && isPassing(failure) ? <Message {...say.unreachable} /> : <Pending failure={failure} />
+  if (!order)
+    return failure !== undefined && isPassing(failure) ? (
+      <Message {...say.unreachable} />
+    ) : (
+      <Pending failure={failure} />
+    )
 
   const { what, next, Icon } = statusOf(order)
   const { currency, payUrl } = order
@@ -59,33 +68,45 @@ export default function OrderPage({ token }: { token: string }) {
     <div className="mx-auto grid w-full max-w-150 gap-4">
       <div className="grid justify-items-center gap-2 py-2 text-center">
         <Icon aria-hidden className={`size-10 ${Icon === CircleCheck ? 'text-ok' : 'text-warn'}`} />
-        <Title key={what} className="text-figure">{what}</Title>
+        <Title key={what} className="text-figure">
+          {what}
+        </Title>
         <p className="text-ink-soft">{next}</p>
       </div>
       <div className="flex flex-wrap gap-2 *:grow empty:hidden">
         {payUrl && (
           <>
-            <a href={payUrl} className={buttonLook}>{say.pay}</a>
-            <Button aria-busy={call.isBusy} onClick={() => call.run(() => shop.release({ token }).then(reload))}>
+            <a href={payUrl} className={buttonLook}>
+              {say.pay}
+            </a>
+            <Button
+              aria-busy={call.isBusy}
+              onClick={() => call.run(() => shop.release({ token }).then(reload))}
+            >
               {say.release}
             </Button>
           </>
         )}
         {hasTickets && (
-          <>
-            <Button kind="primary" icon={Download} aria-busy={call.isBusy} onClick={() => call.run(async () => download(await shop.ticketsPdf({ token }), 'application/pdf'))}>
-              {say.pdf}
-            </Button>
-            <Button icon={CalendarPlus} onClick={() => call.run(async () => download(await shop.calendarFile({ token }), 'text/calendar'))}>
-              {say.calendar}
-            </Button>
-          </>
+          <Button
+            kind="primary"
+            icon={Download}
+            aria-busy={call.isBusy}
+            onClick={() => call.run(() => downloadTickets(token))}
+          >
+            {say.pdf}
+          </Button>
         )}
         {payment === 'not-paid' && <ToProgramme />}
       </div>
       <Problem failure={call.failure} />
       {order.dueBack.map(({ way, amountMinor }) => (
-        <Notice key={way} tone="warn" what={kiosk.order.due(money(amountMinor, currency))} next={kiosk.order.dueBy[way]} />
+        <Notice
+          key={way}
+          tone="warn"
+          what={kiosk.order.due(money(amountMinor, currency))}
+          next={kiosk.order.dueBy[way]}
+        />
       ))}
       {order.newGiftMinor ? <Notice what={kiosk.order.newGift(money(order.newGiftMinor, currency))} /> : null}
       {order.performances.map(performance => (
@@ -93,8 +114,16 @@ export default function OrderPage({ token }: { token: string }) {
       ))}
       <div className={`${cardLook} grid gap-1 p-4`}>
         <h2 className="text-ink-soft">{say.number(order.number)}</h2>
-        <Amount label={kiosk.basket.total} className="text-title">{money(order.totalMinor, currency)}</Amount>
-        {amounts.map(([label, minor]) => minor ? <Amount key={label} label={label}>{money(minor, currency)}</Amount> : null)}
+        <Amount label={kiosk.basket.total} className="text-title">
+          {money(order.totalMinor, currency)}
+        </Amount>
+        {amounts.map(([label, minor]) =>
+          minor ? (
+            <Amount key={label} label={label}>
+              {money(minor, currency)}
+            </Amount>
+          ) : null,
+        )}
       </div>
     </div>
   )

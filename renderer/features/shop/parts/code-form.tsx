@@ -24,7 +24,16 @@ export function CodeForm({ question, label, onCode }: CodeFormProps) {
           if (typed.trim()) void run(() => onCode(typed.trim()).then(() => setTyped('')))
         }}
       >
-        <Field name="code" label={label} value={typed} onValue={setTyped} maxLength={80} autoComplete="off" autoCapitalize="characters" error={problem && `${problem.what} ${problem.next}`}>
+        <Field
+          name="code"
+          label={label}
+          value={typed}
+          onValue={setTyped}
+          maxLength={80}
+          autoComplete="off"
+          autoCapitalize="characters"
+          error={problem && `${problem.what} ${problem.next}`}
+        >
           <Button type="submit" aria-busy={isBusy}>
             {text.apply}
           </Button>

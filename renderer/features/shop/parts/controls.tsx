@@ -58,7 +58,7 @@ interface NoticeProps {
   tone?: keyof typeof tones
   role?: 'alert' | 'status'
   what: string
-  next?: string
+  next?: string | undefined
   children?: ReactNode
 }
 
@@ -116,7 +116,15 @@ export function Field({ label, hidesLabel, hint, error, onValue, children, ...in
 }
 
 /** A line of a bill. */
-export const Amount = ({ label, className, children }: { label: string; className?: string; children: string }) => (
+export const Amount = ({
+  label,
+  className,
+  children,
+}: {
+  label: string
+  className?: string
+  children: string
+}) => (
   <p className={classes('flex justify-between gap-3', className)}>
     <bdi>{label}</bdi> <span className="figures shrink-0">{children}</span>
   </p>
@@ -124,5 +132,14 @@ export const Amount = ({ label, className, children }: { label: string; classNam
 
 /** It is not of the type `email`, because Chromium would rewrite an international domain while it is being typed. */
 export const EmailField = (props: Omit<FieldProps, 'label'>) => (
-  <Field name="email" label={text.email} inputMode="email" autoComplete="email" autoCapitalize="none" maxLength={254} required {...props} />
+  <Field
+    name="email"
+    label={text.email}
+    inputMode="email"
+    autoComplete="email"
+    autoCapitalize="none"
+    maxLength={254}
+    required
+    {...props}
+  />
 )

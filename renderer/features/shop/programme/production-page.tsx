@@ -49,14 +49,23 @@ export function ProductionPage({ productionId }: { productionId: string }) {
             ))}
           </ul>
           {performances.length > datesAtFirst && (
-            <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)} className={`${linkLook} min-h-10`}>
+            <button
+              type="button"
+              aria-expanded={showsAll}
+              onClick={() => setShowsAll(!showsAll)}
+              className={`${linkLook} min-h-10`}
+            >
               {showsAll ? say.fewer : say.all(performances.length)}
             </button>
           )}
           {takesCodes && <CodeForm question={say.hasCode} label={say.code} onCode={enterCode} />}
           {code && <Notice role="status" tone="ok" {...say.codeApplied(code)} />}
         </section>
-        {description && <p dir="auto" className="whitespace-pre-line leading-relaxed">{description}</p>}
+        {description && (
+          <p dir="auto" className="whitespace-pre-line leading-relaxed">
+            {description}
+          </p>
+        )}
       </div>
     </>
   )
@@ -71,14 +80,19 @@ function DateRow({ performance, usualName }: { performance: ShopPerformance; usu
   const price = fromMinor && words.guestText.programme.from(money(fromMinor, currency, 'short'))
   return (
     <li className="relative flex items-center gap-3 p-3">
-      <p aria-hidden className="w-12 shrink-0 self-start rounded-control bg-accent-soft py-1.5 text-center font-semibold text-accent text-meta uppercase">
+      <p
+        aria-hidden
+        className="w-12 shrink-0 self-start rounded-control bg-accent-soft py-1.5 text-center font-semibold text-accent text-meta uppercase"
+      >
         {dateOf(start, { month: 'short' })}
         <span className="block text-title">{dateOf(start, { day: 'numeric' })}</span>
       </p>
       <div className="min-w-0 grow">
         <p className="font-semibold">
           <span className="sr-only">{momentOf(start)}</span>
-          <span aria-hidden>{dateOf(start, { weekday: 'long' })}, {timeOf(start)}</span>
+          <span aria-hidden>
+            {dateOf(start, { weekday: 'long' })}, {timeOf(start)}
+          </span>
         </p>
         {name !== usualName && <bdi className="block">{named(name)}</bdi>}
         <p className="text-ink-soft">
@@ -91,8 +105,12 @@ function DateRow({ performance, usualName }: { performance: ShopPerformance; usu
           )}
         </p>
       </div>
-      {isOpen && !problem && (
-        <Link href={shopPaths.performance(eventId)} aria-label={`${action}: ${momentOf(start)}`} className={`${buttonLook} shrink-0 after:absolute after:inset-0`}>
+      {isOpen && (!problem || performance.hasWheelchairSpace) && (
+        <Link
+          href={shopPaths.performance(eventId)}
+          aria-label={`${action}: ${momentOf(start)}`}
+          className={`${buttonLook} shrink-0 after:absolute after:inset-0`}
+        >
           {action}
         </Link>
       )}

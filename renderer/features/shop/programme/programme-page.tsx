@@ -27,7 +27,16 @@ export function ProgrammePage() {
     <>
       <div className="grid items-center gap-3 sm:grid-cols-[1fr_18rem]">
         <Title>{say.title}</Title>
-        {value.productions.length >= searchFrom && <Field type="search" label={say.search} placeholder={say.search} hidesLabel value={search} onValue={setSearch} />}
+        {value.productions.length >= searchFrom && (
+          <Field
+            type="search"
+            label={say.search}
+            placeholder={say.search}
+            hidesLabel
+            value={search}
+            onValue={setSearch}
+          />
+        )}
       </div>
       <p role="status" className={found.length > 0 ? 'sr-only' : 'py-12 text-center text-ink-soft'}>
         {found.length > 0 ? say.found(found.length) : search ? say.noMatch : say.none}
@@ -51,15 +60,21 @@ function Card({ production }: { production: ShopProduction }) {
   const [best = first] = (['on-sale', 'not-yet', 'sold-out'] as const).flatMap(state =>
     taking.filter(one => one.state === state).sort((a, b) => (a.fromMinor ?? 0) - (b.fromMinor ?? 0)),
   )
-  const price = best.fromMinor && words.guestText.programme.from(money(best.fromMinor, best.currency, 'short'))
+  const price =
+    best.fromMinor && words.guestText.programme.from(money(best.fromMinor, best.currency, 'short'))
   const problem = whyNot(best)
   return (
-    <li className={`${cardLook} relative flex flex-col overflow-hidden outline-offset-2 hover:shadow-floating has-focus-visible:outline-3`}>
+    <li
+      className={`${cardLook} relative flex flex-col overflow-hidden outline-offset-2 hover:shadow-floating has-focus-visible:outline-3`}
+    >
       <Picture production={production} size="small" />
       <div className="flex grow flex-col gap-1 p-4">
         <bdi className="font-semibold text-accent text-meta uppercase tracking-wide">{named(type)}</bdi>
         <h2 className="text-title">
-          <Link href={shopPaths.production(productionId)} className="outline-none! after:absolute after:inset-0">
+          <Link
+            href={shopPaths.production(productionId)}
+            className="outline-none! after:absolute after:inset-0"
+          >
             <bdi>{named(name)}</bdi>
           </Link>
         </h2>
@@ -67,8 +82,12 @@ function Card({ production }: { production: ShopProduction }) {
           {last ? [...new Set([dayOf(first.start), dayOf(last.start)])].join(' – ') : momentOf(first.start)}
         </p>
         <p className="mt-auto flex items-center justify-between gap-3 pt-2">
-          <bdi className="text-ink-soft">{last ? text.dates.count(taking.length) : named(first.location)}</bdi>
-          <strong className={`shrink-0 font-semibold ${problem ? 'rounded-full bg-warn-soft px-2.5 py-0.5 text-warn' : ''}`}>
+          <bdi className="text-ink-soft">
+            {last ? text.dates.count(taking.length) : named(first.location)}
+          </bdi>
+          <strong
+            className={`shrink-0 font-semibold ${problem ? 'rounded-full bg-warn-soft px-2.5 py-0.5 text-warn' : ''}`}
+          >
             {problem?.what ?? (price || text.dates.book)}
           </strong>
         </p>

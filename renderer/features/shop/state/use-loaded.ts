@@ -31,7 +31,7 @@ export function useLoaded<Value>(
       },
       (failure: unknown) => {
         if (signal.aborted) return
-        setState(({ value }) => ({ value, failure }))
+        setState(before => ({ ...before, failure }))
         if (isPassing(failure)) void pause(retryMs).then(again)
       },
     )

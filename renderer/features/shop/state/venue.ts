@@ -10,7 +10,7 @@ import { followVisit } from './visit'
 type Venue = ShopOutput<'venue'>
 
 /** Pages are shown once the venue and the text have loaded. With a `language` but no `venue`, the shop is unreachable. */
-export const useShop = create<{ venue?: Venue; language?: Language }>(() => ({}))
+export const useShop = create<{ venue?: Venue | undefined; language?: Language }>(() => ({}))
 
 export function useVenue(): Venue {
   const venue = useShop(state => state.venue)

@@ -10,9 +10,9 @@ interface VisitState extends Visit {
   /** When the basket expires, by this device's clock. */
   endsAtMs: number
   /** The tickets of a basket that has expired or been lost, until the customer chooses again. */
-  expired?: CustomerTicket[]
+  expired?: CustomerTicket[] | undefined
   /** Set while the customer waits for their turn. */
-  waiting?: { position: number; leave(): void }
+  waiting?: { position: number; leave(): void } | undefined
   /** The last failure that no page shows itself. */
   failure?: unknown
 }

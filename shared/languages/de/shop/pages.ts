@@ -13,7 +13,10 @@ export const shopText: Catalogue['shopText'] = {
     'Seite nicht gefunden',
     'Vielleicht ist der Link unvollständig oder die Veranstaltung vorbei.',
   ),
-  notLoaded: say('Die Seite konnte nicht geladen werden', 'Prüfen Sie Ihre Verbindung und laden Sie die Seite neu. Ihr Warenkorb bleibt erhalten.'),
+  notLoaded: say(
+    'Die Seite konnte nicht geladen werden',
+    'Prüfen Sie Ihre Verbindung und laden Sie die Seite neu. Ihr Warenkorb bleibt erhalten.',
+  ),
   reload: 'Seite neu laden',
   language: 'Sprache',
   practice: 'Dieser Shop läuft im Testmodus. Es fließt kein echtes Geld.',
@@ -24,7 +27,11 @@ export const shopText: Catalogue['shopText'] = {
   apply: 'Einlösen',
   states: {
     'sold-out': say('Ausverkauft', 'Fragen Sie an der Kasse nach Restkarten.'),
-    mayReturn: say('Zurzeit ausverkauft', 'Einige Tickets sind reserviert und werden vielleicht wieder frei.'),
+    wheelchairOnly: say('Ausverkauft', 'Nur Rollstuhlplätze sind noch frei.'),
+    mayReturn: say(
+      'Zurzeit ausverkauft',
+      'Einige Tickets sind reserviert und werden vielleicht wieder frei.',
+    ),
     notYet: moment => say('Bald im Verkauf', `Der Vorverkauf beginnt am ${moment}.`),
     closed: say('Online nicht erhältlich', contactUs),
     cancelled: say('Abgesagt', 'Diese Vorstellung findet nicht statt.'),
@@ -38,7 +45,11 @@ export const shopText: Catalogue['shopText'] = {
     fewer: 'Weniger Termine anzeigen',
     hasCode: 'Haben Sie einen Zugangscode?',
     code: 'Zugangscode',
-    codeApplied: code => say(`Sie verwenden den Code ${code}.`, 'Termine und Preise, die er freischaltet, sind jetzt verfügbar.'),
+    codeApplied: code =>
+      say(
+        `Sie verwenden den Code ${code}.`,
+        'Termine und Preise, die er freischaltet, sind jetzt verfügbar.',
+      ),
   },
   waiting: {
     title: 'Sie sind in der Warteschlange',
@@ -49,37 +60,48 @@ export const shopText: Catalogue['shopText'] = {
   checkout: {
     title: 'Bestellung',
     addMore: 'Weitere Tickets wählen',
-    hasCode: 'Haben Sie einen Rabattcode oder Gutschein?',
-    code: 'Rabattcode oder Gutscheincode',
-    giftCard: 'Gutschein',
+    hasCode: 'Haben Sie einen Gutschein oder eine Geschenkkarte?',
+    code: 'Code des Gutscheins oder der Geschenkkarte',
+    giftCard: 'Geschenkkarte',
     leftToPay: 'Noch zu zahlen',
     details: 'Ihre Angaben',
     name: 'Vor- und Nachname',
     donate: 'Möchten Sie etwas spenden?',
     donation: 'Spende',
     noDonation: 'Nein, danke',
-    newsletter: venue => `Ich möchte Neuigkeiten von ${venue} per E-Mail erhalten. Ich kann mich jederzeit abmelden.`,
+    newsletter: venue =>
+      `Ich möchte Neuigkeiten von ${venue} per E-Mail erhalten. Ich kann mich jederzeit abmelden.`,
     accept: 'Ich akzeptiere die Geschäftsbedingungen.',
     mustAccept: 'Bitte akzeptieren Sie die Bedingungen, um fortzufahren.',
     pay: amount => `${amount} bezahlen`,
-    payByGift: 'Mit Gutschein bezahlen',
+    payByGift: 'Mit Geschenkkarte bezahlen',
     bookFree: 'Tickets buchen',
     viaStripe: 'Ihre Kartendaten geben Sie auf der sicheren Zahlungsseite von Stripe ein.',
   },
   order: {
     number: number => `Bestellung ${number}`,
-    reminder: say('Sie haben eine unbezahlte Bestellung.', 'Die Tickets bleiben noch einige Minuten reserviert.'),
+    reminder: say(
+      'Sie haben eine unbezahlte Bestellung.',
+      'Die Tickets bleiben noch einige Minuten reserviert.',
+    ),
     view: 'Bestellung ansehen',
     viewLast: 'Letzte Bestellung ansehen',
-    confirming: say('Ihre Zahlung wird bestätigt', 'Das dauert meist nur wenige Sekunden. Bitte zahlen Sie nicht erneut.'),
+    confirming: say(
+      'Ihre Zahlung wird bestätigt',
+      'Das dauert meist nur wenige Sekunden. Bitte zahlen Sie nicht erneut.',
+    ),
     unreachable: say(
       'Wir können Ihre Bestellung gerade nicht anzeigen',
       'Falls Sie bezahlt haben, zahlen Sie bitte nicht erneut: Entweder erhalten Sie Ihre Tickets, oder es wird nichts abgebucht. Diese Seite versucht es automatisch erneut.',
     ),
-    unpaid: time => say('Ihre Bestellung ist noch nicht bezahlt', `Ihre Tickets bleiben bis ${time} reserviert.`),
+    unpaid: time =>
+      say('Ihre Bestellung ist noch nicht bezahlt', `Ihre Tickets bleiben bis ${time} reserviert.`),
     pay: 'Weiter zur Zahlung',
     release: 'Bestellung abbrechen',
-    notPaid: say('Diese Bestellung wurde nicht abgeschlossen', 'Es wurde nichts abgebucht, und die Tickets sind nicht mehr reserviert.'),
+    notPaid: say(
+      'Diese Bestellung wurde nicht abgeschlossen',
+      'Es wurde nichts abgebucht, und die Tickets sind nicht mehr reserviert.',
+    ),
     paid: isEmailed =>
       say(
         'Hier sind Ihre Tickets',
@@ -97,14 +119,23 @@ export const shopText: Catalogue['shopText'] = {
     how: 'Geben Sie die E-Mail-Adresse ein, mit der Sie gebucht haben. Wir senden Ihnen Ihre Tickets für kommende Veranstaltungen.',
     send: 'Tickets senden',
     sent: email =>
-      say(`Falls es Tickets für ${email} gibt, sind sie unterwegs.`, 'Wenn nichts ankommt, prüfen Sie Ihren Spam-Ordner oder wenden Sie sich an die Kasse.'),
+      say(
+        `Falls es Tickets für ${email} gibt, sind sie unterwegs.`,
+        'Wenn nichts ankommt, prüfen Sie Ihren Spam-Ordner oder wenden Sie sich an die Kasse.',
+      ),
   },
   basket: {
     change: 'Ändern',
     empty: say('Ihr Warenkorb ist leer', 'Wählen Sie eine Veranstaltung, um Tickets zu buchen.'),
-    ending: say('Ihre Zeit läuft bald ab.', 'In weniger als zwei Minuten gehen Ihre Tickets zurück in den Verkauf.'),
+    ending: say(
+      'Ihre Zeit läuft bald ab.',
+      'In weniger als zwei Minuten gehen Ihre Tickets zurück in den Verkauf.',
+    ),
     extend: 'Zeit verlängern',
-    expired: say('Ihr Warenkorb ist abgelaufen, und die Tickets sind wieder im Verkauf.', 'Ihre Angaben bleiben erhalten.'),
+    expired: say(
+      'Ihre Tickets sind nicht mehr reserviert.',
+      'Ein Warenkorb läuft nach einigen Minuten ab. Ihre Angaben bleiben erhalten.',
+    ),
     again: 'Tickets erneut wählen',
     title: 'Ihr Warenkorb',
     heldFor: time => `Noch ${time} reserviert`,

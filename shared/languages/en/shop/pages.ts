@@ -10,7 +10,10 @@ export const shopText = {
   retrying: 'This page will try again automatically.',
   toProgramme: 'See what’s on',
   notFound: say('Page not found', 'The link may be incomplete, or the event may be over.'),
-  notLoaded: say('This page could not be loaded', 'Check your connection, and reload the page. Your basket is safe.'),
+  notLoaded: say(
+    'This page could not be loaded',
+    'Check your connection, and reload the page. Your basket is safe.',
+  ),
   reload: 'Reload the page',
   language: 'Language',
   practice: 'This shop is in test mode. No real money is taken.',
@@ -21,6 +24,7 @@ export const shopText = {
   apply: 'Apply',
   states: {
     'sold-out': say('Sold out', 'Ask the box office about returns.'),
+    wheelchairOnly: say('Sold out', 'Only wheelchair spaces are still available.'),
     mayReturn: say('Sold out for now', 'Some tickets are being held, and may become available again.'),
     notYet: (moment: string) => say('Not on sale yet', `Booking opens on ${moment}.`),
     closed: say('Not on sale online', contactUs),
@@ -35,7 +39,8 @@ export const shopText = {
     fewer: 'Show fewer dates',
     hasCode: 'Do you have an access code?',
     code: 'Access code',
-    codeApplied: (code: string) => say(`You are using the code ${code}.`, 'Any dates and prices that it unlocks are now available.'),
+    codeApplied: (code: string) =>
+      say(`You are using the code ${code}.`, 'Any dates and prices that it unlocks are now available.'),
   },
   waiting: {
     title: 'You are in the queue',
@@ -76,7 +81,10 @@ export const shopText = {
     unpaid: (time: string) => say('Your order is not paid yet', `We are holding your tickets until ${time}.`),
     pay: 'Continue to payment',
     release: 'Cancel order',
-    notPaid: say('This order was not completed', 'You have not been charged, and the tickets are no longer being held.'),
+    notPaid: say(
+      'This order was not completed',
+      'You have not been charged, and the tickets are no longer being held.',
+    ),
     paid: (isEmailed: boolean) =>
       say(
         'Here are your tickets',
@@ -94,14 +102,20 @@ export const shopText = {
     how: 'Enter the email address that you booked with, and we will send you your tickets for upcoming events.',
     send: 'Send tickets',
     sent: (email: string) =>
-      say(`If we have tickets for ${email}, they are on their way.`, 'If nothing arrives, check your spam folder or contact the box office.'),
+      say(
+        `If we have tickets for ${email}, they are on their way.`,
+        'If nothing arrives, check your spam folder or contact the box office.',
+      ),
   },
   basket: {
     change: 'Change',
     empty: say('Your basket is empty', 'Choose an event to book tickets.'),
     ending: say('Your time is nearly up.', 'Your tickets will go back on sale in less than two minutes.'),
     extend: 'Get more time',
-    expired: say('Your basket has expired, and its tickets are back on sale.', 'We have kept the details that you entered.'),
+    expired: say(
+      'Your tickets are no longer being held.',
+      'A basket expires after a few minutes. We have kept the details that you entered.',
+    ),
     again: 'Get these tickets again',
     title: 'Your basket',
     heldFor: (time: string) => `Held for ${time}`,

@@ -11,7 +11,7 @@ import { type DataDir, type TillDriver, type TillDriverOptions, temporaryDataDir
 import { type CounterPage, openCounter } from './pages/counter-page'
 import { SignInPage } from './pages/sign-in-page'
 
-interface TestFixtures {
+export interface TestFixtures {
   /** Starts an extra till, which stops when the test ends. */
   startTill(options: TillDriverOptions): Promise<TillDriver>
   /** A window of the worker's till with the demo's cashier signed in. */
@@ -20,7 +20,7 @@ interface TestFixtures {
   closedWindows: undefined
 }
 
-interface WorkerFixtures {
+export interface WorkerFixtures {
   /** The browser that shows the browser host's pages; undefined on the desktop. */
   engine: Browser | undefined
   /** Starts a till in the project's host. The caller must stop it. */

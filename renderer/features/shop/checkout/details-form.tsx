@@ -1,4 +1,4 @@
-import { Lock } from 'lucide-react'
+import { Lock, Ticket } from 'lucide-react'
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useLocation } from 'wouter'
@@ -143,7 +143,7 @@ export function DetailsForm({
         type="submit"
         kind="primary"
         isLarge
-        icon={bill?.cardMinor === 0 ? undefined : Lock}
+        icon={bill?.cardMinor === 0 ? Ticket : Lock}
         aria-busy={isBusy || !bill}
         isOff={billFailure !== undefined}
       >

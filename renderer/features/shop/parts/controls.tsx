@@ -122,7 +122,7 @@ export const Amount = ({
   children,
 }: {
   label: string
-  className?: string
+  className?: string | undefined
   children: string
 }) => (
   <p className={classes('flex justify-between gap-3', className)}>

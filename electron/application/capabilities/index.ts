@@ -33,7 +33,7 @@ import { reportsCapability } from '../../services/reports'
 import { seasonsCapability } from '../../services/seasons'
 import { expiryCapability, lostSalesCapability, sellingCapability } from '../../services/selling'
 import { settingsCapability } from '../../services/settings'
-import { type OpenShopSites, shopCapability } from '../../services/shop'
+import { type OpenShopSite, shopCapability } from '../../services/shop'
 import { stripeCapability } from '../../services/stripe'
 import { tillsCapability } from '../../services/tills'
 import { usersCapability } from '../../services/users'
@@ -103,7 +103,7 @@ export interface CounterTerminal extends Terminal, OfflineServices {
   printers: SystemPrinters | undefined
   secrets: SecretStore | undefined
   openSites: OpenSites
-  openShopSites: OpenShopSites
+  openShopSite: OpenShopSite
   testPayments: PaymentTester
 }
 

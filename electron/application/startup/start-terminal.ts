@@ -11,7 +11,7 @@ import {
   watchForSecondCluster,
 } from '../../services/computers/second-cluster'
 import type { PaymentTester } from '../../services/payment-test'
-import type { OpenShopSites } from '../../services/shop'
+import type { OpenShopSite } from '../../services/shop'
 import type { InvitationService } from '../../services/tills'
 import type { Computer } from '../../terminal/computer'
 import type { Neighbours } from '../../terminal/discovery/neighbours'
@@ -62,8 +62,8 @@ export async function startTerminal(options: CounterOptions, running: Running): 
     startAgain,
   }
   const sites: OpenSites = async settings => openSites(settings, await starting, options)
-  const openShopSites: OpenShopSites = async () =>
-    (await import('../web/shop')).shopSites(await starting, options.files, options.log)
+  const openShopSite: OpenShopSite = async onOneAddress =>
+    (await import('../web/shop')).shopSite(await starting, options, onOneAddress)
   const offlineServices = await options.offlineServices.open(terminal.ownDir)
   const { log } = options
   const testPayments: PaymentTester = async run =>
@@ -75,7 +75,7 @@ export async function startTerminal(options: CounterOptions, running: Running): 
     printers,
     secrets,
     openSites: sites,
-    openShopSites,
+    openShopSite,
     stripeAt,
     testPayments,
   }

@@ -1,3 +1,4 @@
+import { escapeHtml } from '#shared/base/escape-html'
 import { catalogueFor } from '#shared/languages/all'
 import { settingOf, venueOf } from '../../data/replica'
 import { pathOf, type Site } from '../../services/api/server/site'
@@ -16,8 +17,6 @@ const headers = {
 
 const style = `:root{color-scheme:light dark}body{font:18px/1.5 system-ui,sans-serif;max-width:30em;margin:12vh auto;padding:0 24px}
 h1{font-size:1.5em;line-height:1.2}button{font:inherit;padding:12px 24px;border:0;border-radius:8px;background:CanvasText;color:Canvas}`
-
-const escaped = (text: string) => text.replace(/[&<>"']/g, character => `&#${character.charCodeAt(0)};`)
 
 /**
  * The page that an email's unsubscribe link opens. Unsubscribing requires a POST, sent either by the page's button or by
@@ -39,7 +38,7 @@ export const unsubscribeSite = ({
     const answer = (status: number, title: string, says: string, form = '') =>
       void response.writeHead(status, headers).end(`<!doctype html><html lang="${language}">
 <meta name="viewport" content="width=device-width,initial-scale=1"><title>${title}</title><style>${style}</style>
-<main><p>${escaped(venueOf(replica.state)?.name ?? '')}</p><h1>${title}</h1><p>${says}</p>${form}</main></html>`)
+<main><p>${escapeHtml(venueOf(replica.state)?.name ?? '')}</p><h1>${title}</h1><p>${says}</p>${form}</main></html>`)
     const form = `<form method="post"><button>${text.button}</button></form>`
 
     if (!kind) return answer(404, text.wrong, text.wrongNext)

@@ -36,6 +36,7 @@ export {
   ownMethodsOf,
   publicLink,
   settingOf,
+  shopLink,
   venueCharges,
   venueCurrency,
   venueFormatVersion,

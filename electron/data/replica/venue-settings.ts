@@ -60,3 +60,9 @@ export function publicLink(state: ReplicaSettings, path: string): string | undef
   const address = settingOf(state, 'publicAddress')
   return address && address.url + path
 }
+
+/** Like `publicLink`, for the online shop. Undefined while it is off. */
+export function shopLink(state: ReplicaSettings, path: string): string | undefined {
+  const { terminalId, address } = settingOf(state, 'shop') ?? {}
+  return terminalId && address && address + path
+}

@@ -1,7 +1,7 @@
 import { venueAddress } from '#shared/base/postal-address'
 import { catalogueFor } from '#shared/languages/all'
 import type { EmailBlock } from '#shared/mail/mail'
-import { publicLink, type ReplicaState, settingOf, venueOf } from '../../data/replica'
+import { publicLink, type ReplicaState, settingOf, shopLink, venueOf } from '../../data/replica'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
 import type { EmailContent } from './outbox'
@@ -51,7 +51,7 @@ function unsubscribing({ why, stop }: EmailContent, { sender, reader, state }: C
   const foot: EmailBlock[] = why ? [why] : []
   if (!stop) return { foot, headers: {} }
   const text = catalogueFor(reader).mailText.letter
-  const link = publicLink(state, stop.path)
+  const link = shopLink(state, stop.path) ?? publicLink(state, stop.path)
   const mailto = `mailto:${encodeURIComponent(sender).replace('%40', '@')}?subject=${encodeURIComponent(`unsubscribe ${stop.token}`)}`
   const ways = [link, mailto].flatMap(way => (way ? `<${way}>` : []))
   return {

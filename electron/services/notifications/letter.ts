@@ -5,10 +5,11 @@ import type { EmailBlock } from '#shared/mail/mail'
 import { isForGuests, type NotificationContent } from '#shared/notifications/news'
 import type { Order } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
+import { shopPaths } from '#shared/shop/paths'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { readKeys } from '../../cluster/etcd/read-keys'
 import { keyspace } from '../../data/keyspace'
-import { publicLink, type ReplicaState } from '../../data/replica'
+import { publicLink, type ReplicaState, shopLink } from '../../data/replica'
 import type { Uses } from '../../terminal/uses'
 import { type EmailContent, letterParts, type MailRecipient, typedMailsOf } from '../mail'
 import { orderKey } from '../orders'
@@ -162,6 +163,8 @@ export async function blocksOf(
   for (const order of orders)
     if (order.status === 'reserved' && !order.invoice)
       blocks.push(...parts.terms(order), ...(await parts.collectCode(order)))
-  const link = orders.length === 0 && publicLink(state, eventPath(eventId))
+  const link =
+    orders.length === 0 &&
+    (shopLink(state, shopPaths.performance(eventId)) ?? publicLink(state, eventPath(eventId)))
   return link ? [...blocks, { link, label: text.seeEvent }] : blocks
 }

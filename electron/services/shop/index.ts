@@ -2,19 +2,19 @@ import { capability, type Terminal } from '../../terminal/capability'
 import type { Routes } from '../../terminal/routes'
 import { ensureCollectSecret } from '../orders'
 import { onceSwitchedOn, type SettingsService } from '../settings'
-import { manageShop, type OpenShopSites } from './management'
+import { manageShop, type OpenShopSite } from './management'
 import type { ShopParts } from './parts'
 import type { ShopService } from './service'
 
 export { discreet } from './discreet'
-export type { OpenShopSites } from './management'
+export type { OpenShopSite } from './management'
 export { type Caller, shopSettingsOf } from './parts'
 export type { ShopService } from './service'
 export { createTries } from './tries'
 
 /** The online shop. It is loaded by the first request from a visitor. */
 export const shopCapability = capability({
-  start(terminal: Terminal & ShopParts & { settings: SettingsService; openShopSites: OpenShopSites }) {
+  start(terminal: Terminal & ShopParts & { settings: SettingsService; openShopSite: OpenShopSite }) {
     let opening: Promise<ShopService> | undefined
     async function shop(): Promise<ShopService> {
       // Checked on every call, because a restored backup may predate the secret.

@@ -16,20 +16,35 @@ import { keepListening, type Site } from '../api'
 import { shopSettingsOf } from './parts'
 
 /** Called each time the shop starts listening, so that a till without the shop never loads it. */
-export type OpenShopSites = () => Promise<Site[]>
+export type OpenShopSite = (onOneAddress: (hasOneAddress: boolean) => void) => Promise<Site>
+
+const timeouts = {
+  headersTimeout: 10_000,
+  requestTimeout: 15_000,
+  connectionsCheckingInterval: 1_000,
+  // Longer than Caddy's and cloudflared's, or a proxy could send a request on a connection that is just being closed.
+  keepAliveTimeout: 130_000,
+}
 
 /** Stores the shop's settings, and listens on the loopback address while this till is the one that serves the shop. */
-export function manageShop(options: TerminalParts & { openShopSites: OpenShopSites; signal: AbortSignal }) {
+export function manageShop(options: TerminalParts & { openShopSite: OpenShopSite; signal: AbortSignal }) {
   const { replica, terminalId, signal } = options
   const serverSettings = () => {
     const { terminalId: host, port } = shopSettingsOf(replica.state)
     return host === terminalId ? { reach: 'computer' as const, port, servesApi: false } : undefined
   }
-  const listener = keepListening(options, serverSettings, options.openShopSites)
+  let hasOneAddress: true | undefined
+  function onOneAddress(has: boolean): void {
+    hasOneAddress = has || undefined
+    refresh()
+  }
+  const openSites = async () => [await options.openShopSite(onOneAddress)]
+  const listener = keepListening(options, serverSettings, openSites, timeouts)
   const stateNow = (): OnlineShopState => ({
     settings: shopSettings.parse(shopSettingsOf(replica.state)),
     localAddress: listener.state().addresses[0],
     problem: listener.state().problem,
+    hasOneAddress,
   })
   const told = toldState(stateNow())
   const refresh = () => isDeepStrictEqual(stateNow(), told.state()) || told.set(stateNow())

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { createRouterClient } from '@orpc/server'
 import type { TerminalClient } from '#shared/contract/index'
 import { type App, createApp } from '../../application/startup'
+import type { PageFiles } from '../../application/web/serving/page-files'
 import type { Clock } from '../../platform/clock'
 import type { TestCluster } from './cluster'
 import { quietLog } from './log'
@@ -24,16 +25,18 @@ export async function startApp(
     endpoints?: string[]
     clock?: Clock
     stripeAt?: string | undefined
+    files?: PageFiles | undefined
   },
 ): Promise<TestApp> {
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'box-office-app-')))
-  const { namespace, endpoints = cluster.endpoints, clock, stripeAt } = options
+  const { namespace, endpoints = cluster.endpoints, clock, stripeAt, files } = options
   const app = createApp({
     dataDir,
     endpoints,
     namespace,
     clock,
     stripeAt,
+    files,
     log: quietLog,
     version: '0.0.0-test',
   })

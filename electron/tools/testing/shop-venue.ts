@@ -9,6 +9,7 @@ import type { TerminalClient } from '#shared/contract/index'
 import type { ShopClient } from '#shared/shop/contract'
 import { shopPaths, visitHeader } from '#shared/shop/paths'
 import { type ShopSettings, usualShopSettings } from '#shared/shop/settings'
+import type { PageFiles } from '../../application/web/serving/page-files'
 import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
@@ -44,7 +45,7 @@ export interface ShopVenue extends AsyncDisposable {
 export async function startShopVenue(
   settings: Partial<ShopSettings> = {},
   floor?: number,
-  endpoints?: string[],
+  { endpoints, files }: { endpoints?: string[]; files?: PageFiles } = {},
 ): Promise<ShopVenue> {
   const cluster = await workerCluster()
   const keys = cluster.connection(cluster.freshNamespace())
@@ -60,7 +61,7 @@ export async function startShopVenue(
   const start = () =>
     startApp(
       { endpoints: endpoints ?? cluster.endpoints },
-      { namespace: keys.namespace, dataDir, clock, stripeAt: stripe.url },
+      { namespace: keys.namespace, dataDir, clock, stripeAt: stripe.url, files },
     )
   let till = await start()
   let staff = till.page()

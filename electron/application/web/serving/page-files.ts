@@ -25,6 +25,7 @@ export interface PageFile {
 /** The built page's files, keyed by URL path: `/`, `/index.html` and `/assets/…`. */
 export interface PageFiles {
   get(address: string): PageFile | undefined | Promise<PageFile | undefined>
+  entries(): Iterable<[address: string, file: PageFile]>
 }
 
 /** The page has not been built. The message is meant for the person who started the application. */
@@ -46,11 +47,13 @@ export async function pageFiles(folder: string): Promise<PageFiles> {
       if (!files.has(address)) files = await listed(folder)
       return files.get(address)
     },
+    entries: () => files,
   }
 }
 
 /** The same files, but with the kiosk's page in place of the staff page. */
 export const forAudience = (files: PageFiles): PageFiles => ({
+  entries: () => files.entries(),
   get: address => files.get(address === '/' || address === '/index.html' ? `/${audiencePage}` : address),
 })
 

@@ -6,7 +6,7 @@ import type { PageFiles } from './page-files'
 import { SECURITY_HEADERS } from './security-headers'
 
 /** Serves the page's files and nothing else. If the page sends a challenge, the response proves that this is the page's till. */
-export function serveFiles(files: PageFiles, access: WebAccessGuard, log: Log): RequestListener {
+export function serveFiles(files: Pick<PageFiles, 'get'>, access: WebAccessGuard, log: Log): RequestListener {
   return async (request, response) => {
     const { status, headers, body } = await answer(request)
     response.writeHead(status, { ...SECURITY_HEADERS, 'content-length': body.length, ...headers })

@@ -1,3 +1,4 @@
+import type { ServerOptions } from 'node:http'
 import { isDeepStrictEqual } from 'node:util'
 import type { ServerState } from '#shared/api/server-contract'
 import type { ServerSettings } from '#shared/api/venue-server'
@@ -14,6 +15,7 @@ export function keepListening(
   { replica, clock, log }: Uses<'replica' | 'clock' | 'log'>,
   settingsNow: () => ServerSettings | undefined,
   openSites: (settings: ServerSettings) => Promise<Site[]>,
+  timeouts?: ServerOptions,
 ) {
   const { set: setState, ...told } = toldState<ServerState>({ addresses: [] })
   let listener: ApiListener | undefined
@@ -30,10 +32,12 @@ export function keepListening(
     listener = undefined
     if (!settings) return setState({ addresses: [] })
     const { listen } = await import('./listen')
-    const outcome = await listen(settings, () => openSites(settings), log).catch((cause: unknown) => ({
-      problem: 'failed' as const,
-      cause,
-    }))
+    const outcome = await listen(settings, () => openSites(settings), log, timeouts).catch(
+      (cause: unknown) => ({
+        problem: 'failed' as const,
+        cause,
+      }),
+    )
     if ('close' in outcome) {
       listener = outcome
       return setState({ settings, addresses: outcome.addresses })

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type Server } from 'node:http'
+import { createServer, type IncomingMessage, type Server, type ServerOptions } from 'node:http'
 import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import type { ServerProblem } from '#shared/api/server-contract'
@@ -19,15 +19,20 @@ export interface ApiListener {
 const connectionsMax = 4_000
 const problems: Record<string, ServerProblem> = { EADDRINUSE: 'port-taken', EACCES: 'port-denied' }
 
-/** Listens according to the settings, and routes each request to its site. @returns the problem, if it cannot listen */
+/**
+ * Listens according to the settings, and routes each request to its site.
+ * @param timeouts for a server without TLS
+ * @returns the problem, if it cannot listen
+ */
 export async function listen(
   { reach, port, tls }: ServerSettings,
   openSites: () => Promise<Site[]>,
   log: Log,
+  timeouts: ServerOptions = {},
 ): Promise<ApiListener | { problem: ServerProblem; cause: unknown }> {
   let server: Server
   try {
-    server = tls ? await secureServer(tls) : createServer()
+    server = tls ? await secureServer(tls) : createServer(timeouts)
   } catch (cause) {
     return { problem: 'certificate', cause }
   }

@@ -1,3 +1,4 @@
+import { escapeHtml } from '#shared/base/escape-html'
 import type { Answer } from './answers'
 import { pay, visit } from './checkout'
 import { type Context, find } from './ledger'
@@ -47,8 +48,7 @@ const style = `:root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-
   button { width: 100%; min-height: 3rem; margin-bottom: 0.75rem; font: inherit; border: 1px solid; border-radius: 0.5rem }
   button[value=good] { background: #1d4ed8; border-color: #1d4ed8; color: white }`
 
-const escaped = (text: string) => text.replace(/[&<>"']/g, character => `&#${character.charCodeAt(0)};`)
-const paragraph = (text: string) => `<p>${escaped(text)}</p>`
+const paragraph = (text: string) => `<p>${escapeHtml(text)}</p>`
 const redirect = (location: string): Answer => ({
   status: 303,
   body: '',
@@ -75,14 +75,14 @@ function form(words: Words, { lines, amount, currency, notes }: Offer, { cancel_
     `<tr><th scope="row">${heading}</th><td>${format.format(wholeCurrencies.includes(currency) ? units : units / 100)}</td></tr>`
   const rows = lines.map(({ quantity, name, description = '', amount }) =>
     row(
-      `${quantity > 1 ? `${quantity} × ` : ''}${escaped(name)}<small>${escaped(description)}</small>`,
+      `${quantity > 1 ? `${quantity} × ` : ''}${escapeHtml(name)}<small>${escapeHtml(description)}</small>`,
       amount,
     ),
   )
   return `<table><tbody>${rows.join('')}</tbody><tfoot>${row(words.total, amount)}</tfoot></table>${notes.map(paragraph).join('')}
 <form method="post"><button name="card" value="good">${words.good}</button>
 <button name="card" value="declined">${words.declined}</button></form>
-${cancel_url ? `<p><a href="${escaped(cancel_url)}">${words.back}</a></p>` : ''}`
+${cancel_url ? `<p><a href="${escapeHtml(cancel_url)}">${words.back}</a></p>` : ''}`
 }
 
 /** The hosted page of the link or session `id`. `card` is the value of the button that was pressed, if any. */

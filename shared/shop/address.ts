@@ -1,3 +1,7 @@
+/** Both hosts have `URL`, but `shared/` is compiled without the types of either. */
+declare const URL: { canParse(url: string): boolean; new (url: string): Record<UrlPart, string> }
+type UrlPart = 'protocol' | 'username' | 'password' | 'hostname' | 'pathname' | 'search' | 'hash' | 'origin'
+
 export type ShopAddressProblem = 'not-an-address' | 'not-https' | 'has-password' | 'has-path'
 
 /** Reads the shop's public address as a manager types it. The result is spelt as a browser spells its `Origin` header. */

@@ -4,8 +4,10 @@ import PostalMime from 'postal-mime'
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { publicAddress } from '#shared/mail/mail'
+import { usualShopSettings } from '#shared/shop/settings'
 import type { SecretStore } from '../../cluster/data-folder'
 import { allUnder } from '../../cluster/etcd/all-under'
+import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { account } from '../../tools/testing/mail-server'
 import { startProvider } from '../../tools/testing/mail-server/provider'
@@ -128,6 +130,12 @@ describe('a provider', () => {
     const { list, html } = await next()
     expect(list).toEqual([`<https://example.test/stop/k3>, <${mailto}>`, 'List-Unsubscribe=One-Click'])
     expect(html).toContain('<a href="https://example.test/stop/k3">Unsubscribe</a>')
+
+    const { shop } = keyspace.config
+    const open = { ...usualShopSettings, terminalId: 'T01', address: 'https://tickets.example.test' }
+    await venue.keys.txn({ compare: [], success: [put(shop.key(), shop.encode(open))] })
+    await till.caughtUp()
+    expect((await next()).html).toContain('<a href="https://tickets.example.test/stop/k3">')
   })
 })
 

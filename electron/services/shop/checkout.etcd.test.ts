@@ -46,7 +46,7 @@ it('creates an order in one transaction with its Checkout Session or its email, 
 
 it('gives the same order and payment page when `pay` is repeated after the cluster’s response was lost', async () => {
   await using proxy = await startFaultProxy((await workerCluster()).endpoints[0] ?? '')
-  await using venue = await startShopVenue({}, undefined, [proxy.address])
+  await using venue = await startShopVenue({}, undefined, { endpoints: [proxy.address] })
   const visitor = venue.visitor()
   const form = await formFor(visitor, seats(0))
   const answerStripe = venue.stripe.fail(/POST .*sessions$/, 'hang')

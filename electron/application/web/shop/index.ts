@@ -21,8 +21,8 @@ import { callerOf, originOf, reportedAddress, watchAddresses } from './visitor'
 
 const usualHeaders = new Map(Object.entries({ ...SECURITY_HEADERS, 'cache-control': 'no-store' }))
 const picturePath = shopPaths.picture('')
-/** A visitor who stops reading a response loses the connection after this long. */
-const silentMs = 60_000
+/** A visitor who stops reading a response loses the connection after this long. A payment never takes as long. */
+const silentMs = 120_000
 
 /** Everything that the shop's listener serves, and so everything that the internet can reach. */
 export async function shopSite(

@@ -54,7 +54,7 @@ describe.skipIf(withoutCaddy)(`the shop behind Caddy (${withoutCaddy ?? 'over HT
       join(import.meta.dirname, '../../../../renderer/shop.html'),
       join(folder, 'shop/shop.html'),
     )
-    venue = await startShopVenue({}, undefined, await pageFiles(folder))
+    venue = await startShopVenue({}, undefined, { files: await pageFiles(folder) })
     // The files were read when the shop opened.
     await rm(folder, { recursive: true })
     caddy = await startCaddy(venue.url)

@@ -4,11 +4,12 @@ import type { ApiHold, WantedTickets } from '#shared/api/http/sales'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
 import { addedTaxMinor } from '#shared/orders/extras'
-import { chargedBasket } from '#shared/selling/charges'
+import { sum } from '#shared/orders/worth'
+import { channelOf, charged } from '#shared/selling/charges'
 import type { PlaceSelection } from '#shared/selling/contract'
 import type { StoredBasket } from '../../data/keyspace'
 import { type ReplicaState, venueCharges } from '../../data/replica'
-import type { Unattended } from '../selling'
+import { discountsOf, type Unattended, type UsableVoucher } from '../selling'
 import { basketsOf, isRevoked } from './keys'
 import { publishedInventory } from './programme'
 
@@ -24,9 +25,10 @@ function requireBasket(state: ReplicaState, key: ApiKey, holdId: string): Stored
   return basket
 }
 
-function shown(state: ReplicaState, basket: StoredBasket): ApiHold {
-  const { orderId, openUntil, currency, lines } = basket
-  const { totalMinor, lines: charged } = chargedBasket(basket, venueCharges(state))
+function shown(state: ReplicaState, basket: StoredBasket, vouchers: UsableVoucher[] = []): ApiHold {
+  const { orderId, openUntil, currency, lines, seller } = basket
+  const discounts = discountsOf(vouchers, lines)
+  const bill = charged({ currency, lines, discounts, channel: channelOf(seller) }, venueCharges(state))
   const tickets = lines.map(line => ({
     ...line,
     eventStart: state.inventories.get(line.eventId)?.event?.value.start ?? line.eventStart,
@@ -35,15 +37,20 @@ function shown(state: ReplicaState, basket: StoredBasket): ApiHold {
     holdId: orderId,
     until: openUntil,
     currency,
-    totalMinor,
-    addedTaxMinor: addedTaxMinor(charged),
+    totalMinor: bill.totalMinor,
+    addedTaxMinor: addedTaxMinor(bill.lines),
+    ...(vouchers.length > 0 && { discountMinor: sum(discounts.map(({ amountMinor }) => amountMinor)) }),
     tickets,
   }
 }
 
 /** @throws Refusal `HOLD_EXPIRED` */
-export const readHold = (state: ReplicaState, key: ApiKey, holdId: string): ApiHold =>
-  shown(state, requireBasket(state, key, holdId))
+export const readHold = (
+  state: ReplicaState,
+  key: ApiKey,
+  holdId: string,
+  vouchers?: UsableVoucher[],
+): ApiHold => shown(state, requireBasket(state, key, holdId), vouchers)
 
 export interface HoldRequest {
   holdId: string

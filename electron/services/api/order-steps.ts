@@ -23,8 +23,13 @@ export function stepsOn(terminal: Unattended, { key, callId }: ApiAttempt & { ke
   const step = { orderId: order.orderId, operationId: callId }
   return {
     /** Pays for a reservation. The client has already charged the cards, so a single step books everything. */
-    pay: async ({ payments }: ApiInput<'createPayment'>) =>
-      selling.collectPaid(by, { ...step, payments: await withStoredCodes(terminal, payments) }),
+    async pay({ payments, wantsNewsletter }: ApiInput<'createPayment'>) {
+      if (wantsNewsletter && !order.buyer)
+        throw new Refusal('BAD_REQUEST', {
+          issues: [{ path: 'wantsNewsletter', message: 'needs an order with a buyer' }],
+        })
+      return selling.collectPaid(by, { ...step, payments: await withStoredCodes(terminal, payments) })
+    },
 
     /**
      * @throws Refusal `APPROVAL_NEEDED` once a counter or the foyer kiosk has handled the sale, because cash might have

@@ -49,12 +49,14 @@ async function orderHold(
   request: OrderRequest,
 ): Promise<Order> {
   const { selling, replica } = terminal
-  const { reserveMinutes, vouchers, language, guest } = request
+  const { reserveMinutes, vouchers, language, guest, donationMinor } = request
   const payments = request.payments && (await withStoredCodes(terminal, request.payments))
   const by = { ...unapproved(key), callId, recordGuest: guest && request.buyer }
   const { tickets } = readHold(replica.state, key, orderId)
   const buyer = guest ? undefined : await request.buyer()
-  const sale = { orderId, basketId: await fetchHold(terminal, key, orderId), buyer, vouchers, language }
+  const goods = donationMinor ? [{ kind: 'donation' as const, priceMinor: donationMinor }] : undefined
+  const basketId = await fetchHold(terminal, key, orderId)
+  const sale = { orderId, basketId, buyer, vouchers, goods, language }
   if (payments) return (await selling.commitPaid(by, { ...sale, payments })).order
   return (await selling.reserve(by, { ...sale, until: reservedUntil(terminal, tickets, reserveMinutes) }))
     .order

@@ -1,5 +1,6 @@
 import { v5 } from 'uuid'
 import { z } from 'zod'
+import { keyNameOf } from '#shared/api/api-keys'
 import { windowSeller } from '#shared/audience/seller'
 import { isAction } from '#shared/contract/actions'
 import { catalogueFor } from '#shared/languages/all'
@@ -12,7 +13,7 @@ import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
 import type { DoneStep } from '../selling'
 import { letterParts } from './letter-parts'
-import { envelopeFor, typedAddressOf } from './order-address'
+import { envelopeFor, papersMailed, typedAddressOf } from './order-address'
 import type { OrderSources } from './order-letter'
 import { mailedOrder } from './order-mail'
 import { type MailTemplate, mailKind } from './outbox'
@@ -49,6 +50,9 @@ export function mailChangedOrders(options: Uses<'connection' | 'replica' | 'cloc
     if (!step || !settingOf(replica.state, 'mail')) return
     const replaces = (['reprint', 'exchange', 'swap'] as const).some(name => isAction(step.action, name))
     if (!replaces && !isReleasedByVenue(step)) return
+    // A shop may reserve during its checkout, and give up when the customer leaves. That would be the first they hear of it.
+    const isShopsOwn = !replaces && step.by === order.seller && keyNameOf(step.by)
+    if (isShopsOwn && (await papersMailed(connection, order.orderId)).length === 0) return
     await queue(order, step)
     for (const { orderId } of swapped)
       if (orderId !== order.orderId) await queue(await readOrder(connection, orderId), step)

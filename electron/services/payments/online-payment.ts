@@ -8,6 +8,7 @@ import type { Order, Payment } from '#shared/orders/order'
 import { allows } from '#shared/orders/steps'
 import type { PaymentRequest } from '#shared/payments/payments'
 import { fromStripeAmount } from '#shared/stripe/stripe'
+import type { Actor } from '../../terminal/audit-log'
 import { orderMailFor } from '../mail'
 import { unlessRejected } from '../stripe'
 import { notTakenMailFor } from './letter'
@@ -186,14 +187,18 @@ async function record(
 }
 
 /** Records the buyer's consent to the newsletter, unless the buyer has been erased in the meantime. */
-export async function subscribe({ customers }: Pick<PaymentParts, 'customers'>, order: Order): Promise<void> {
+export async function subscribe(
+  { customers }: Pick<PaymentParts, 'customers'>,
+  order: Order,
+  by: Actor = customerOf(order),
+): Promise<void> {
   const consent = {
     username: order.buyer ?? '',
     purpose: 'newsletter',
     isGiven: true,
     source: 'shop',
   } as const
-  await customers.setConsent(customerOf(order), consent).catch((error: unknown) => {
+  await customers.setConsent(by, consent).catch((error: unknown) => {
     if (!isRefusal(error, 'NOT_FOUND')) throw error
   })
 }

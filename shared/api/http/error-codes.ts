@@ -28,6 +28,7 @@ export const codesOfReading: ErrorCode[] = [
 export const codesOfWriting: ErrorCode[] = [
   ...codesOfReading,
   'BODY_UNREADABLE',
+  'BODY_TOO_LARGE',
   'CALL_ID_MISSING',
   'CALL_ID_REUSED',
   'CALL_RUNNING',
@@ -48,6 +49,7 @@ const ofField: ByField = {
   customerId: ['NOT_FOUND'],
   holdId: ['HOLD_EXPIRED'],
   session: ['NOT_SIGNED_IN'],
+  vouchers: ['VOUCHER_UNUSABLE'],
 }
 
 /** The additional errors that a field can cause in a write call. */

@@ -30,8 +30,13 @@ export const apiErrors = {
   },
   BODY_UNREADABLE: {
     status: 400,
-    what: 'The body must be a JSON object of at most 256 kB.',
+    what: 'The body must be a JSON object.',
     next: 'Send JSON with the header “Content-Type: application/json”.',
+  },
+  BODY_TOO_LARGE: {
+    status: 413,
+    what: 'The body is larger than 256 kB.',
+    next: 'Send less in one request.',
   },
   CALL_ID_MISSING: {
     status: 400,

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id, nameId } from '../../base/ids'
 import { language } from '../../base/language'
 import { mailAddress } from '../../base/mail-address'
-import { currency } from '../../base/money'
+import { amountMinor, currency } from '../../base/money'
 import { personName } from '../../customers/contract'
 import { nameParts, partsMakeName } from '../../customers/name'
 import { phoneNumber } from '../../customers/phone-number'
@@ -39,6 +39,13 @@ const wantedTickets = z
   )
 export type WantedTickets = z.infer<typeof wantedTickets>
 
+const vouchers = z.array(nameId).max(5).optional()
+const withVouchers = {
+  vouchers: vouchers.describe(
+    'The response shows the total after these vouchers. They are not stored or used up, so send them again with the order.',
+  ),
+}
+
 const hold = z
   .object({
     holdId: id.describe('An order created from this hold has the same id.'),
@@ -46,6 +53,7 @@ const hold = z
     currency,
     totalMinor: z.number().describe('The amount to charge. Includes fees and added tax.'),
     addedTaxMinor: z.number().default(0).describe('The tax that was added to the prices and fees.'),
+    discountMinor: z.number().optional().describe('The amount that the request’s `vouchers` take off.'),
     tickets: z.array(ticket),
   })
   .meta({ title: 'Hold' })
@@ -58,6 +66,13 @@ export const session = z
   .string()
   .max(120)
   .describe('The session returned at sign-in. The request is made on behalf of that customer.')
+
+const wantsNewsletter = z
+  .boolean()
+  .optional()
+  .describe(
+    'The buyer consents to the newsletter. Anyone can type an address, so this is only accepted together with `payments`.',
+  )
 
 const newOrder = z
   .strictObject({
@@ -76,11 +91,9 @@ const newOrder = z
       .describe(
         'How long a reservation keeps its seats. It expires no later than the start of its first event; see `reservedUntil`.',
       ),
-    vouchers: z
-      .array(nameId)
-      .max(5)
-      .optional()
-      .describe('To find out the total after vouchers, reserve first and read `dueMinor`.'),
+    vouchers: vouchers.describe('To find out the total beforehand, send them with a request for the hold.'),
+    donationMinor: amountMinor.optional().describe('A donation to the venue. It is added to the amount due.'),
+    wantsNewsletter,
     guest: fullName
       .safeExtend({ email: mailAddress, phone: phoneNumber.optional() })
       .optional()
@@ -99,9 +112,14 @@ const newOrder = z
     request => !request.guest || (request.customerId ?? request.session) === undefined,
     'guest cannot be combined with customerId or session',
   )
+  .refine(
+    one => !one.wantsNewsletter || (one.payments && (one.guest ?? one.customerId ?? one.session)),
+    'wantsNewsletter needs payments, and one of guest, customerId or session',
+  )
 export type NewOrder = z.infer<typeof newOrder>
 
 const whichHold = z.strictObject({ holdId: id })
+const pricedHold = whichHold.extend(withVouchers)
 const whichOrder = z.strictObject({ orderId: id })
 
 const customersOrder = whichOrder.extend({
@@ -122,16 +140,16 @@ const look = ['sell', 'read-sales'] as const
 
 export const salesOperations = {
   createHold: operation('POST /holds', sell, 'Holds all of the requested seats, or none of them.')
-    .input(z.strictObject({ tickets: wantedTickets }))
+    .input(z.strictObject({ tickets: wantedTickets, ...withVouchers }))
     .output(hold),
-  getHold: operation('GET /holds/{holdId}', sell, 'Returns an active hold.').input(whichHold).output(hold),
+  getHold: operation('GET /holds/{holdId}', sell, 'Returns an active hold.').input(pricedHold).output(hold),
   changeHold: operation(
     'PUT /holds/{holdId}',
     sell,
     'Replaces the seats in a hold. If that fails, the hold is unchanged.',
   )
     .input(
-      whichHold.extend({
+      pricedHold.extend({
         tickets: wantedTickets.describe(
           'All the tickets that the hold should contain. To keep a seat, list it explicitly.',
         ),
@@ -143,7 +161,7 @@ export const salesOperations = {
     sell,
     'Restarts the hold’s timer. A hold can be extended as many times as a basket at the counter.',
   )
-    .input(whichHold)
+    .input(pricedHold)
     .output(hold),
   releaseHold: operation('DELETE /holds/{holdId}', sell, 'Releases the seats in a hold.')
     .input(whichHold)
@@ -209,7 +227,7 @@ export const salesOperations = {
     sell,
     'Pays for a reservation, turning it into a sale.',
   )
-    .input(customersOrder.extend({ payments: newPayments.describe(paidAlready) }))
+    .input(customersOrder.extend({ payments: newPayments.describe(paidAlready), wantsNewsletter }))
     .output(order),
   listPayments: operation('GET /orders/{orderId}/payments', look, 'Lists the payments for an order.')
     .input(whichOrder)

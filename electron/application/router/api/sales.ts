@@ -1,6 +1,6 @@
 import { type ApiKey, actorOf } from '#shared/api/api-keys'
 import type { ApiInput } from '#shared/api/http/index'
-import type { NewOrder, salesOperations } from '#shared/api/http/sales'
+import type { ApiHold, NewOrder, salesOperations, WantedTickets } from '#shared/api/http/sales'
 import { newId } from '#shared/base/ids'
 import type { Order } from '#shared/orders/order'
 import { changeHold, extendHold, hold, readHold, release } from '../../../services/api/holds'
@@ -11,6 +11,9 @@ import { maySee, orderFor } from '../../../services/api/own-orders'
 import { shownOrder } from '../../../services/api/shown-order'
 import type { OrderIndexEntry } from '../../../services/orders'
 import { readOrder } from '../../../services/orders/read'
+import { subscribe } from '../../../services/payments/online-payment'
+import { type Unattended, usableVouchers } from '../../../services/selling'
+import { onceSwitchedOn } from '../../../services/settings'
 import { found } from '../../../terminal/edit-record'
 import type { ApiCall, ApiHandlers } from './serving'
 
@@ -63,23 +66,37 @@ export const sales: ApiHandlers<typeof salesOperations> = (
     return username && (await customers.profile(username)).username
   }
 
+  /** The vouchers are checked before `act`, so that a wrong code leaves the hold as it was. */
+  async function withVouchers(
+    key: ApiKey,
+    { vouchers: codes, holdId, tickets }: ApiInput<'getHold'> & { tickets?: WantedTickets },
+    act?: (terminal: Unattended) => Promise<ApiHold>,
+  ): Promise<ApiHold> {
+    const lines = tickets ?? readHold(replica.state, key, holdId).tickets
+    const vouchers = codes && (await usableVouchers(connection, codes, lines, services.clock.now()))
+    const held = act && heldEvents.note(key, await act(await unattended()))
+    return held && !vouchers ? held : readHold(replica.state, key, holdId, vouchers)
+  }
+
+  async function withConsent(order: Order, by: ApiKey, isGiven: boolean | undefined) {
+    if (isGiven) await subscribe(services, order, actorOf(by))
+    return shownOrder(services, by, order)
+  }
+
   return {
-    async createHold({ tickets }, { key, callId }) {
-      const [terminal, request] = [await unattended(), { holdId: callId, tickets }]
-      return heldEvents.note(
-        key,
-        await withinShare(terminal, key, request, () => hold(terminal, key, request)),
+    createHold(wanted, { key, callId }) {
+      const request = { ...wanted, holdId: callId }
+      return withVouchers(key, request, till =>
+        withinShare(till, key, request, () => hold(till, key, request)),
       )
     },
-    getHold: ({ holdId }, { key }) => readHold(replica.state, key, holdId),
-    async changeHold(request, { key }) {
-      const terminal = await unattended()
-      return heldEvents.note(
-        key,
-        await withinShare(terminal, key, request, () => changeHold(terminal, key, request)),
-      )
-    },
-    extendHold: async ({ holdId }, { key }) => extendHold(await unattended(), key, holdId),
+    getHold: (request, { key }) => withVouchers(key, request),
+    changeHold: (request, { key }) =>
+      withVouchers(key, request, till =>
+        withinShare(till, key, request, () => changeHold(till, key, request)),
+      ),
+    extendHold: (request, { key }) =>
+      withVouchers(key, request, till => extendHold(till, key, request.holdId)),
     async releaseHold({ holdId }, { key }) {
       await release(await unattended(), key, holdId)
       return {}
@@ -87,9 +104,12 @@ export const sales: ApiHandlers<typeof salesOperations> = (
 
     async createOrder(request, call) {
       const buyer = () => buyerOf(call.key, request)
-      return makeOrder(await unattended(), call.key, call, { ...request, buyer, withinShare }).then(
-        shownTo(call.key),
-      )
+      const make = async () =>
+        makeOrder(await unattended(), call.key, call, { ...request, buyer, withinShare })
+      const order = await (request.donationMinor
+        ? onceSwitchedOn(services.settings, make)(actorOf(call.key), {})
+        : make())
+      return withConsent(order, call.key, request.wantsNewsletter)
     },
     async listOrders({ eventId, number, after }, { key }) {
       if (key.task === 'read-sales' && !eventId && !number) return shownPage(key, await latest(after))
@@ -111,7 +131,8 @@ export const sales: ApiHandlers<typeof salesOperations> = (
     giveUpTickets: async (request, call) =>
       (await steps(request, call)).giveUp(request).then(shownTo(call.key)),
 
-    createPayment: async (request, call) => (await steps(request, call)).pay(request).then(shownTo(call.key)),
+    createPayment: async (request, call) =>
+      withConsent(await (await steps(request, call)).pay(request), call.key, request.wantsNewsletter),
     listPayments: (which, { key }) => own(key, which).then(shownTo(key)),
     createRefund: async (request, call) =>
       (await steps(request, call)).payBack(request).then(shownTo(call.key)),

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { OpenAPIHandler } from '@orpc/openapi/node'
-import type { AnyRouter } from '@orpc/server'
+import { type AnyRouter, ORPCError } from '@orpc/server'
 import { BodyLimitPlugin } from '@orpc/server/node'
 import { apiError } from '#shared/api/http/errors'
 import { apiPrefix } from '#shared/api/venue-server'
@@ -32,7 +32,8 @@ export function serveCalls(router: AnyRouter, api: Api) {
           return { matched: true, response: ended(arrival, noted, response) }
         } catch (error) {
           // The router records the operation as its first step, so any error before that must be about the request body.
-          const why = noted.operation ? error : apiError('BODY_UNREADABLE')
+          const isTooLarge = error instanceof ORPCError && error.code === 'PAYLOAD_TOO_LARGE'
+          const why = noted.operation ? error : apiError(isTooLarge ? 'BODY_TOO_LARGE' : 'BODY_UNREADABLE')
           return { matched: true, response: ended(arrival, noted, refused(why)) }
         }
       },

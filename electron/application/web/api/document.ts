@@ -22,6 +22,17 @@ const idempotencyKey = {
   schema: { type: 'string', minLength: 1, maxLength: 200 },
 } as const
 
+const introduction = `A shop makes these calls in this order, using a key with the task \`sell\`:
+
+1. \`GET /events\` and \`GET /events/{eventId}\` list what is on sale.
+2. \`POST /holds\` holds the seats and returns their total, after any \`vouchers\`.
+3. The shop charges that total, plus any donation, through its own payment provider.
+4. \`POST /orders\` sells the hold. Send the \`guest\`, the same \`vouchers\` and the \`payments\`.
+5. \`POST /orders/{orderId}/mail\` emails the tickets.
+6. \`GET /orders/changes\` reports later changes. Call \`POST /orders/{orderId}/refunds\` before paying a refund that is due.
+
+See ${apiPrefix} for the full guide and an example script.`
+
 const json = 'application/json'
 const error = { $ref: '#/components/schemas/Error' }
 const capitalised = (name: string) => name.charAt(0).toUpperCase() + name.slice(1)
@@ -37,7 +48,7 @@ export async function openApiDocument(version: string): Promise<OpenAPI.Document
     info: {
       title: 'TickETCD Box Office',
       version,
-      description: `See ${apiPrefix} for a guide to this API.`,
+      description: introduction,
       license: { name: 'MIT', identifier: 'MIT' },
     },
     servers: [{ url: apiPrefix }],

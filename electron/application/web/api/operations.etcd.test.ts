@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { OpenAPIClientAxios } from 'openapi-client-axios'
 import { assert, beforeAll, expect, it } from 'vitest'
 import { type ApiTask, apiTasks } from '#shared/api/api-keys'
+import { type ErrorCode, statusOfCode } from '#shared/api/http/error-codes'
 import { apiOperations } from '#shared/api/http/index'
 import { newId } from '#shared/base/ids'
 import { keyspace } from '../../../data/keyspace'
@@ -279,9 +280,9 @@ it.each([
   ['a procedure of the staff', '/session/signIn', { body: '{}' }, 'NO_SUCH_CALL'],
   ['JSON that is cut', '/holds', { body: '{"tickets":[' }, 'BODY_UNREADABLE'],
   ['a form', '/holds', { body: 'a=1', headers: { 'content-type': 'text/plain' } }, 'BODY_UNREADABLE'],
-  ['a body of 300 kB', '/holds', { body: JSON.stringify('x'.repeat(300_000)) }, 'BODY_UNREADABLE'],
+  ['a body of 300 kB', '/holds', { body: JSON.stringify('x'.repeat(300_000)) }, 'BODY_TOO_LARGE'],
   ['a writing call without an id', '/auth/sign-out', { body: '{"session":"s"}' }, 'CALL_ID_MISSING'],
-] as [string, string, RequestInit, string][])(
+] as [string, string, RequestInit, ErrorCode][])(
   'explains what is wrong with %s',
   async (_what, path, request, code) => {
     const headers = {
@@ -290,7 +291,7 @@ it.each([
       ...request.headers,
     }
     const response = await fetch(venue.till.api + path, { method: 'POST', ...request, headers })
-    expect(await response.json()).toMatchObject({ code })
+    expect([response.status, await response.json()]).toMatchObject([statusOfCode(code), { code }])
   },
 )
 

@@ -89,7 +89,9 @@ payment of 0.</li>
 instead of ${code('count')}. ${code('SEAT_TAKEN')} lists the unavailable seats in ${code('details.taken')}. A hold expires at its
 ${code('until')} time, and can be changed or extended before then. Each key can hold only a limited share of an event without payment.</li>
 <li><strong>Reservations.</strong> An order without ${code('payments')} is reserved for ${code('reserveMinutes')}. Pay its
-${code('dueMinor')} later, or let the customer pay at the counter. This is also how you find out the total after applying ${code('vouchers')}.</li>
+${code('dueMinor')} later, or let the customer pay at the counter.</li>
+<li><strong>Vouchers.</strong> Send ${code('vouchers')} with any request for a hold to see its reduced total. The hold does not store
+them, so send them again with the order.</li>
 <li><strong>Times</strong> in responses are in UTC. You may send any offset; in a query, write ${code('+')} as ${code('%2B')}.</li>
 <li><strong>Prices.</strong> Advertise an event’s ${code('fromMinor')}. A price with ${code('needsProof')} is only for eligible
 customers, such as children or carers. Make this clear in your shop, or do not offer the price.</li>

@@ -1,6 +1,7 @@
 import PostalMime from 'postal-mime'
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { keyspace } from '../../../data/keyspace'
 import { openShop, paid } from '../../../tools/testing/api-shop'
 import { apiVenue } from '../../../tools/testing/api-tills'
 import { account } from '../../../tools/testing/mail-server'
@@ -28,12 +29,15 @@ async function withMail() {
   return { lettersTo, hears, [Symbol.dispose]: () => provider[Symbol.dispose]() }
 }
 
-it('notifies a customer that the shop has released their reservation', async () => {
+it('notifies a customer that the shop has released their reservation, unless they never heard of it', async () => {
   using mail = await withMail()
   const { call, order } = await openShop(venue.till)
-  const { orderId } = await order(1, { guest: { name: 'Ada Marsh', email: 'ada@example.test' } })
-  await call(`POST /orders/${orderId}/cancel`)
+  const reserve = (email: string) => order(1, { guest: { name: 'Ada Marsh', email } })
+  const [untold, told] = [await reserve('gone@example.test'), await reserve('ada@example.test')]
+  await call(`POST /orders/${told.orderId}/mail`, {})
+  for (const { orderId } of [untold, told]) await call(`POST /orders/${orderId}/cancel`)
   await mail.hears('ada@example.test', 'Your reservation has been cancelled')
+  expect(await venue.all(keyspace.mail.prefix(untold.orderId))).toEqual([])
 })
 
 it('sends an order and its updates only to the corrected address, without the name linked to the original address', async () => {

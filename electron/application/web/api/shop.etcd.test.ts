@@ -115,6 +115,49 @@ describe('a customer', () => {
     })
   })
 
+  it('sees a hold’s total after a voucher, and a wrong code changes nothing', async () => {
+    const { call, tickets, eventId } = await openShop(venue.till)
+    const voucher = keyspace.voucher.encode({
+      name: 'Friends',
+      uses: 0,
+      maxUses: 1,
+      discount: { kind: 'set-price', priceMinor: 5_00 },
+    })
+    await venue.keys.txn({ compare: [], success: [put(keyspace.voucher.key('FIVER'), voucher)] })
+    const [vouchers, wrong] = [['fiver'], { ...tickets(3), vouchers: ['NOSUCH'] }]
+    const { holdId, ...held } = (await call('POST /holds', { ...tickets(2), vouchers })).body
+    const reduced = { totalMinor: 10_00, discountMinor: 8_00 }
+    expect(held).toMatchObject(reduced)
+    for (const request of ['POST /holds', `PUT /holds/${holdId}`])
+      expect((await call(request, wrong)).body.code).toBe('VOUCHER_UNUSABLE')
+    await expect.poll(async () => (await call(`GET /events/${eventId}`)).body.left).toBe(28)
+    expect((await call(`GET /holds/${holdId}?vouchers[]=fiver`)).body).toMatchObject(reduced)
+    const payments = [{ method: 'card', amountMinor: reduced.totalMinor }]
+    expect((await call('POST /orders', { holdId, vouchers, payments })).body.status).toBe('sold')
+  })
+
+  it('adds a donation, and consents to the newsletter only when paying', async () => {
+    const { call, order, tickets } = await openShop(venue.till)
+    const guest = (name: string) => ({ guest: { name, email: `${name}@example.test` } })
+    const wantsNewsletter = true
+    const hasConsented = async (name: string) =>
+      (await venue.all('user:')).some(
+        ({ value }) => value.includes(`${name}@`) && value.includes('newsletter'),
+      )
+    const sold = await order(1, { ...guest('dora'), ...paid(2), donationMinor: 9_00, wantsNewsletter })
+    expect(await venue.till.admin.orders.get({ orderId: sold.orderId })).toMatchObject({
+      goods: [{ kind: 'donation', priceMinor: 9_00 }],
+    })
+
+    expect((await call('POST /orders', { ...tickets(1), ...guest('remy'), wantsNewsletter })).status).toBe(
+      400,
+    )
+    const { orderId } = await order(1, guest('remy'))
+    expect([await hasConsented('dora'), await hasConsented('remy')]).toEqual([true, false])
+    await call(`POST /orders/${orderId}/payments`, { ...paid(1), wantsNewsletter })
+    expect(await hasConsented('remy')).toBe(true)
+  })
+
   it('gets no customer record if the order is refused', async () => {
     const { call, tickets } = await openShop(venue.till)
     const guest = { name: 'Nemo', email: 'nemo@example.test' }

@@ -14,9 +14,52 @@ export interface Discounted {
   others: Other[]
 }
 
+export interface UsableVoucher {
+  code: string
+  kv: KeyValue
+  voucher: Voucher
+}
+
+/** Reads the vouchers for tickets to these events. @throws Refusal `VOUCHER_UNUSABLE` */
+export async function usableVouchers(
+  connection: Connection,
+  codes: readonly string[],
+  lines: readonly Pick<TicketLine, 'eventId'>[],
+  nowMs: number,
+): Promise<UsableVoucher[]> {
+  const usable: UsableVoucher[] = []
+  const stored = await Promise.all(codes.map(typed => storedCode(connection, keyspace.voucher, typed)))
+  for (const code of new Set(stored)) {
+    const kv = await connection.get(keyspace.voucher.key(code))
+    if (!kv) throw new Refusal('VOUCHER_UNUSABLE', { code, reason: 'unknown' })
+    const voucher = keyspace.voucher.edit(kv)
+    const reason = whyNotUsable(voucher, lines, nowMs)
+    if (reason) throw new Refusal('VOUCHER_UNUSABLE', { code, reason })
+    usable.push({ code, kv, voucher })
+  }
+  return usable
+}
+
+/** Applies the vouchers in the given order, each to the remaining price of its tickets. */
+export function discountsOf(vouchers: readonly UsableVoucher[], lines: readonly TicketLine[]) {
+  const discounts: Order['discounts'] = []
+  for (const { code, voucher } of vouchers) {
+    const { name, eventIds, discount } = voucher
+    const paid = paidPricesMinor({ lines, discounts })
+    const left = lines.map((line, n) => ({ ...line, priceMinor: paid[n] ?? 0 }))
+    discounts.push({
+      name,
+      amountMinor: discountMinor(voucher, left),
+      code,
+      ...(eventIds && { eventIds }),
+      ...(discount.kind === 'set-price' && { setPriceMinor: discount.priceMinor }),
+    })
+  }
+  return discounts
+}
+
 /**
- * Reads the vouchers and applies them in the given order, each to the remaining price of its tickets. Each voucher's
- * revision is compared, so if two tills take its last use, one wins and the other retries.
+ * Each voucher's revision is compared, so if two tills take its last use, one wins and the other retries.
  * @throws Refusal `VOUCHER_UNUSABLE`
  */
 export async function discounted(
@@ -25,28 +68,11 @@ export async function discounted(
   lines: readonly TicketLine[],
   nowMs: number,
 ): Promise<Discounted> {
-  const found: Discounted = { discounts: [], others: [] }
-  const stored = await Promise.all(codes.map(typed => storedCode(connection, keyspace.voucher, typed)))
-  for (const code of new Set(stored)) {
-    const kv = await connection.get(keyspace.voucher.key(code))
-    if (!kv) throw new Refusal('VOUCHER_UNUSABLE', { code, reason: 'unknown' })
-    const voucher = keyspace.voucher.edit(kv)
-    const reason = whyNotUsable(voucher, lines, nowMs)
-    if (reason) throw new Refusal('VOUCHER_UNUSABLE', { code, reason })
-    const { name, eventIds, discount } = voucher
-    const paid = paidPricesMinor({ lines, discounts: found.discounts })
-    const left = lines.map((line, n) => ({ ...line, priceMinor: paid[n] ?? 0 }))
-    const amountMinor = discountMinor(voucher, left)
-    found.discounts.push({
-      name,
-      amountMinor,
-      code,
-      ...(eventIds && { eventIds }),
-      ...(discount.kind === 'set-price' && { setPriceMinor: discount.priceMinor }),
-    })
-    found.others.push(counted(kv, voucher, 1))
+  const vouchers = await usableVouchers(connection, codes, lines, nowMs)
+  return {
+    discounts: discountsOf(vouchers, lines),
+    others: vouchers.map(({ kv, voucher }) => counted(kv, voucher, 1)),
   }
-  return found
 }
 
 /** Restores the voucher uses of an order that has no tickets left. */

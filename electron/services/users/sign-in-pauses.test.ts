@@ -28,3 +28,16 @@ it('allows five failures, then doubles the pause for that username only, until i
   pauses.succeeded('mira')
   expect(waitFor(pauses, 'mira')).toBe(0)
 })
+
+it('starts a count again after an hour, and keeps at most 50,000 counts', () => {
+  let now = 0
+  const pauses = createSignInPauses({ monotonic: () => now })
+  for (let minute = 0; minute <= 60; minute++) {
+    now = minute * 60_000
+    pauses.failed('shared address')
+    expect(waitFor(pauses, 'shared address') > 0).toBe(minute >= 4 && minute < 60)
+  }
+  for (let guess = 0; guess < 5; guess++) pauses.failed('shared address')
+  for (let name = 0; name <= 50_000; name++) pauses.failed(`${name}`)
+  expect(waitFor(pauses, 'shared address')).toBe(0)
+})

@@ -24,7 +24,7 @@ test.beforeAll(
     const window = await visit()
     foyer = await fitOut(till, {
       [seated]: () => ({ start: new Date(tillsNow() + 3_600_000).toISOString(), doors: undefined }),
-      [standing]: ({ description }) => ({ description: `${description}\n${strange}`, visitorsCancel: true }),
+      [standing]: ({ description }) => ({ description: `${description}\n${strange}` }),
     })
     await till.stop()
     await expect(window.page.getByRole('alert')).toContainText('Staff reference: N1 at T01')
@@ -98,6 +98,10 @@ test(
     await window.button('1 ticket').dblclick()
     await window.button('Pay').dblclick()
     await expect(window.heading).toHaveText('Take your ticket')
+    const sheets = printer.sheets.length
+    await window.button('Print receipt').press('Enter')
+    await expect(window.page.getByText('Please take your receipt.')).toBeVisible()
+    expect(printer.sheets).toHaveLength(sheets + 1)
     expect(device.books.made()).toHaveLength(before.payments + 2)
   },
 )
@@ -170,6 +174,8 @@ test(
     await window.open(standing)
     await window.touch('2 tickets')
     await window.touch('Reserve')
+    await expectUsable(window)
+    await window.send('Your details', { Name: 'Ada Marsh' })
     await expect(window.heading).toHaveText('Take your slip')
     const code = foyer.printer.sheets.at(-1)?.code ?? ''
     await expect(window.page.getByRole('main')).not.toContainText(code)

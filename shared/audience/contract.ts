@@ -16,6 +16,7 @@ import { eventSummary, inventory, inventoryChange } from '../events/contract'
 import { ticketLine } from '../orders/order'
 import { orderState } from '../orders/order-states'
 import { charges } from '../selling/charges'
+import { collector } from '../selling/collector'
 import { wanted } from '../selling/contract'
 import { newPassword, presentPassword } from '../users/session-contract'
 import { wished } from '../waiting/entry'
@@ -44,6 +45,7 @@ const welcome = z.object({
   prints: z.boolean(),
   /** Whether the venue verifies addresses by email. Password resets, address changes and waiting lists depend on this. */
   sendsCodes: z.boolean().optional(),
+  sendsMail: z.boolean().optional(),
 })
 export type KioskWelcome = z.infer<typeof welcome>
 
@@ -143,15 +145,23 @@ const visit = z.object({
   /** The amount being requested from the card terminal. */
   paying: z.object({ amountMinor, currency: z.string(), status: cardStatus }).optional(),
   isPrinting: z.boolean().optional(),
+  /** The number of places that already count towards this customer's limit on reservations. */
+  reserved: z.number().optional(),
+  /** The key for `rejoin`, which is replaced at each sign-in. */
+  key: z.string().optional(),
 })
 export type KioskVisit = z.infer<typeof visit>
+
+/** How a receipt can be issued. `known-address`: by email to the order's own address. `typed-address`: the customer enters one. */
+const receiptWay = z.enum(['paper', 'known-address', 'typed-address'])
+export type ReceiptWay = z.infer<typeof receiptWay>
 
 /**
  * The outcome of a purchase or collection. `at-counter`: the order is paid, and its tickets are waiting at the counter.
  * `unknown`: the card terminal's response was lost; the order keeps its places, and the counter resolves it.
  */
 const served = z.discriminatedUnion('is', [
-  z.object({ is: z.literal('printed'), order }),
+  z.object({ is: z.literal('printed'), order, receiptWays: z.array(receiptWay).optional() }),
   z.object({ is: z.literal('at-counter'), order }),
   z.object({ is: z.literal('not-paid'), why: cardProblem }),
   z.object({ is: z.literal('unknown'), order }),
@@ -278,11 +288,32 @@ export const audienceContract = {
     .errors({ ...cannotOrder, ...refusing('WINDOW_CANNOT') }),
   /** Asks the card terminal to abort. The result of `buy` or `collect` shows whether that came too late. */
   stopPaying: acts.input(nothing).output(done),
-  /** Reserves the basket's places until `reservedUntilMs`. `hasSlip` is true if the foyer's printer has printed the code. */
+  /** Prints the receipt for the order that this visit has just paid. */
+  printReceipt: acts
+    .input(nothing)
+    .output(z.object({ isPrinted: z.boolean() }))
+    .errors(refusing('NOT_FOUND')),
+  /** Emails that receipt with the order's tickets. `email` is only accepted for the way `typed-address`. */
+  mailReceipt: acts
+    .input(z.strictObject({ email: mailAddress.optional() }))
+    .output(done)
+    .errors(refusing('NOT_FOUND', 'ORDER_IS', 'NO_MAIL_ADDRESS', 'SIGN_IN_PAUSED')),
+  /**
+   * Reserves the basket's places until `reservedUntilMs`. `hasSlip` is true if the foyer's printer has printed the code.
+   * `guest` stays with this order: it is never matched to a customer, because anyone can type any address.
+   */
   reserve: acts
-    .input(z.strictObject({ orderId: id, language: language.optional() }))
+    .input(
+      z.strictObject({
+        orderId: id,
+        language: language.optional(),
+        guest: z
+          .strictObject({ name: collector.shape.customerName.unwrap(), email: mailAddress.optional() })
+          .optional(),
+      }),
+    )
     .output(order.extend({ hasSlip: z.boolean(), mailedTo: z.string().optional() }))
-    .errors({ ...cannotOrder, ...refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT') }),
+    .errors({ ...cannotOrder, ...refusing('TOO_MANY_PLACES', 'WINDOW_CANNOT', 'SIGN_IN_PAUSED') }),
 
   /** Finds the order that a code belongs to. Network clients that guess codes are throttled. */
   find: looks.input(z.strictObject({ codes })).output(order).errors(cannotFind),
@@ -342,6 +373,11 @@ export const audienceContract = {
     .errors(cannotUseCode),
 
   // The remaining calls require a signed-in customer, and otherwise fail with `NOT_SIGNED_IN`.
+  /** Adds a reservation that was made at the kiosk without signing in to the customer's account. */
+  adopt: acts
+    .input(z.strictObject({ codes }))
+    .output(z.object({ isOwn: z.boolean() }))
+    .errors({ ...cannotFind, ...refusing('ORDER_IS', 'EDITED_MEANWHILE') }),
   /** Emails a code for `confirmAddress`. The first code for a new address requires the password. */
   sendAddressCode: acts
     .input(z.strictObject({ email: mailAddress, password: presentPassword.optional() }))

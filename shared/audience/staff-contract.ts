@@ -1,6 +1,5 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
-import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
 import { place } from '../selling/contract'
@@ -25,9 +24,4 @@ export const audienceDeskContract = {
     .input(z.strictObject({ seen: audienceRules.strict(), wanted: audienceRules.strict() }))
     .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
-  /** Sets whether customers may cancel their own reservations for an event. */
-  setCancelling: writes('manager')
-    .input(z.strictObject({ eventId: id, isAllowed: z.boolean() }))
-    .output(z.looseObject({}))
-    .errors(refusing('NOT_FOUND', 'EDITED_MEANWHILE')),
 }

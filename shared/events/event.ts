@@ -78,7 +78,7 @@ export const event = z.looseObject({
   move: move.optional(),
   /** The performances of one production share this id. */
   productionId: id.optional(),
-  /** Whether customers are allowed to cancel their own reservations. */
+  /** Only tills up to 0.11.0 read this. Later ones always let customers cancel their own reservations. */
   visitorsCancel: z.boolean().optional(),
   /** Never stored. The fee included in the prices shown to customers. */
   feeMinor: amountMinor.optional(),

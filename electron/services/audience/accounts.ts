@@ -88,7 +88,9 @@ export function admit(
 ): CustomerProfile {
   const { users, replica, clock } = parts
   signOut(parts, visit)
-  visit.set({ customer: { username: profile.username, token, profile: shownProfile(profile) } })
+  // Anyone who learnt the key before the sign-in must not be able to join the session with it.
+  const key = visit.renewKey()
+  visit.set({ customer: { username: profile.username, token, profile: shownProfile(profile), key } })
   let stop = () => {}
   const look = () => {
     const idleMs = visit.origin.at === 'foyer' ? audienceRulesOf(replica.state).idleMs : phoneIdleMs

@@ -1,6 +1,7 @@
 import { bulkhead } from 'cockatiel'
 import { reservedUntilMs } from '#shared/audience/reserved-until'
 import { knownLanguage } from '#shared/base/language'
+import type { Input } from '#shared/contract/service'
 import type { Order } from '#shared/orders/order'
 import { audienceRulesOf, venueOf } from '../../data/replica'
 import { isUnanswered } from '../../terminal/refusing'
@@ -39,7 +40,8 @@ export async function openBaskets(
 
   return {
     ...baskets,
-    reserve: (visit: Visit, orderId: string, language: string | undefined): Promise<Order> =>
+    reservedBy: (visit: Visit): number => reservations.placesOf(visit.names),
+    reserve: (visit: Visit, { orderId, language, guest }: Input<'audience', 'reserve'>): Promise<Order> =>
       reserving.execute(async () => {
         const { basketId, lines } = baskets.required(visit, orderId)
         limits.toReserve(visit, visit.state.basket?.wanted ?? [])
@@ -49,6 +51,7 @@ export async function openBaskets(
           basketId,
           orderId,
           ...whose(visit, language),
+          customerName: guest?.name,
           until: new Date(untilMs).toISOString(),
         }
         const { names } = visit

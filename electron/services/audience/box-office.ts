@@ -1,11 +1,15 @@
+import { windowSeller } from '#shared/audience/seller'
 import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
 import { venueCharges } from '../../data/replica'
+import { onceSwitchedOn } from '../settings'
+import { customerOf } from './accounts'
 import type { KioskBaskets } from './baskets'
-import { cancel, orderByCard, orderByCode, shownOrder } from './orders'
+import { cancel, isPlainReservation, orderByCard, orderByCode, shownOrder } from './orders'
 import type { KioskDependencies } from './parts'
 import { confirmByMail } from './purchases'
+import { sellerOf } from './seller'
 import type { KioskServing } from './serving'
 import { shownBasket } from './shown'
 import { slowed } from './slowed'
@@ -68,12 +72,32 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
         return served
       }),
 
-    reserve: ({ orderId, language }: Input<'audience', 'reserve'>) =>
-      visit.once(`reserve ${orderId}`, async () => {
-        const order = await (await shop()).baskets.reserve(visit, orderId, language).catch(unlessAbandoned)
+    reserve: (request: Input<'audience', 'reserve'>) =>
+      visit.once(`reserve ${request.orderId}`, async () => {
+        const email = request.guest?.email
+        const reserve = async () => (await shop()).baskets.reserve(visit, request).catch(unlessAbandoned)
+        // Otherwise, reserving and cancelling in turn would send any number of emails to strangers.
+        const order = await (email
+          ? slowed(parts, visit, { of: 'guest', counts: 'all' }, reserve)
+          : reserve())
         const shown = shownOrder(parts, order)
         const hasSlip = visit.origin.at === 'foyer' && (await parts.paper.printReservation(order, shown.code))
-        return { ...shown, hasSlip, mailedTo: await confirmByMail(parts, order) }
+        return { ...shown, hasSlip, mailedTo: await confirmByMail(parts, order, email) }
+      }),
+
+    adopt: ({ codes }: Input<'audience', 'adopt'>) =>
+      visit.inTurn(`adopt ${codes}`, async () => {
+        const { username: buyer } = customerOf(visit)
+        const order = await byCode(codes)
+        if (order.buyer || order.seller !== windowSeller || !isPlainReservation(order))
+          return { isOwn: order.buyer === buyer }
+        const { selling } = await parts.unattended()
+        const step = { orderId: order.orderId, operationId: newId(), buyer }
+        await confirmByMail(
+          parts,
+          await onceSwitchedOn(parts.settings, selling.adoptReservation)(sellerOf(parts), step),
+        )
+        return { isOwn: true }
       }),
 
     find: ({ codes }: Input<'audience', 'find'>) =>
@@ -94,8 +118,11 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
       }),
 
     cancel: ({ codes }: Input<'audience', 'cancel'>) =>
-      visit.inTurn(`cancel ${codes}`, async () =>
-        shownOrder(parts, await cancel(parts, await byCode(codes))),
-      ),
+      visit.inTurn(`cancel ${codes}`, async () => {
+        const order = await cancel(parts, await byCode(codes))
+        // The page shows how many places the customer has reserved.
+        visit.set({})
+        return shownOrder(parts, order)
+      }),
   }
 }

@@ -7,7 +7,7 @@ import { type KioskCollection, keyspace } from '../../data/keyspace'
 import { audienceRulesOf, toldState } from '../../data/replica'
 import type { Actor } from '../../terminal/audit-log'
 import { withChangedFields } from '../../terminal/changed-fields'
-import { editRecord, found } from '../../terminal/edit-record'
+import { editRecord } from '../../terminal/edit-record'
 import { hostOf, isPaidUnattended } from '../../terminal/hosted'
 import type { TerminalParts } from '../../terminal/uses'
 import { readOrder } from '../orders'
@@ -15,7 +15,7 @@ import type { DoneStep } from '../selling'
 import { endPickup, handOut } from './pickups'
 
 /** The staff-facing side of the kiosk: its rules, and the orders that it refers to the counter. */
-export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules' | 'setCancelling'> {
+export interface LeftOrders extends Service<'audienceDesk', 'rules' | 'setRules'> {
   left(nothing: unknown, signal: AbortSignal | undefined): AsyncGenerator<{ orders: LeftOrder[] }, void, void>
   /** Removes an order from the counter's list once a cashier has printed it, settled its card payment or refunded it. */
   after(done: DoneStep): void
@@ -78,15 +78,6 @@ export function createLeftOrders(options: TerminalParts): LeftOrders {
         const next = withChangedFields('window', { now: { ...seen, ...stored }, seen, wanted })
         if (!next) return { value: stored }
         return { value: next, action: 'window-set', detail: wanted, onWritten }
-      })
-    },
-    async setCancelling(by, { eventId, isAllowed }) {
-      const edit = { kind: keyspace.event, key: keyspace.event.key(eventId), by, what: eventId }
-      await editRecord(options, edit, stored => {
-        const event = found(stored, 'event', eventId)
-        if ((event.visitorsCancel ?? false) === isAllowed) return { value: event }
-        const value = { ...event, visitorsCancel: isAllowed || undefined }
-        return { value, action: 'cancelling-set', detail: { isAllowed }, onWritten }
       })
     },
   }

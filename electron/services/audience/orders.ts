@@ -15,17 +15,13 @@ import { sellerOf } from './seller'
 export const isPlainReservation = (order: Order): boolean =>
   order.status === 'reserved' && !order.invoice && !order.goods && depositedMinor(order) === 0
 
-const mayCancel = ({ replica }: Uses<'replica'>, order: Order): boolean =>
-  isPlainReservation(order) &&
-  order.lines.every(({ eventId }) => replica.state.inventories.get(eventId)?.event?.value.visitorsCancel)
-
 export function shownOrder(parts: Uses<'replica' | 'clock'>, order: Order): CustomerOrder {
   return {
     ...order,
     code: collectCode(parts, order),
     at: madeAt(order),
     ...fateOf(parts, order),
-    mayCancel: mayCancel(parts, order),
+    mayCancel: isPlainReservation(order),
   }
 }
 
@@ -84,7 +80,7 @@ export async function letGo(parts: KioskDependencies, { orderId }: Order): Promi
 /** @throws Refusal `ASK_AT_COUNTER` */
 export async function cancel(parts: KioskDependencies, order: Order): Promise<Order> {
   if (order.status === 'released') return order
-  if (!mayCancel(parts, order)) throw askAtCounter('staff-only', order)
+  if (!isPlainReservation(order)) throw askAtCounter('staff-only', order)
   return letGo(parts, order)
 }
 

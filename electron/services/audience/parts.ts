@@ -15,7 +15,7 @@ import type { WaitingListService } from '../waiting'
 export interface KioskDependencies extends TerminalParts {
   clock: VenueClock
   unattended(): Promise<Unattended>
-  paper: Pick<PrintService, 'look' | 'handOver' | 'printReservation' | 'codedTickets'>
+  paper: Pick<PrintService, 'look' | 'handOver' | 'handOverReceipt' | 'printReservation' | 'codedTickets'>
   cardTerminal: Pick<CardTerminal, 'desk' | 'charge' | 'abort' | 'lastWord'>
   orders: Pick<Orders, 'find'>
   customers: Customers

@@ -61,19 +61,20 @@ it('lets a basket grow while places are available, gives the last place to one o
 
 it('keeps a phone’s basket through a short break and its sign-in for half a day, and gives them to no other device', async () => {
   let guest = await phone('10.0.0.1')
-  const { key } = guest
+  const keyBefore = guest.key
   async function lockedFor(minutes: number) {
     guest.hangUp()
     foyer.pass(minutes * minuteMs)
     guest = await phone('10.0.0.2', key)
   }
   await guest.window.register({ operationId: newId(), ...mira })
+  const { key } = await visitOf(guest)
   const basket = await chosen(guest, seats(0, 1))
   await lockedFor(1)
   expect(await visitOf(guest)).toMatchObject({ basket, customer: { name: mira.name } })
 
-  const [stranger, screen] = [await phone('10.0.0.1', 'made-up'), foyer.guest()]
-  expect([key, 'made-up']).not.toContain(stranger.key)
+  const [stranger, screen] = [await phone('10.0.0.1', keyBefore), foyer.guest()]
+  expect([key, keyBefore]).not.toContain(stranger.key)
   expect(await screen.window.rejoin({ key })).toEqual({})
   expect([await visitOf(stranger), await visitOf(screen)]).toEqual([{}, {}])
 
@@ -204,6 +205,7 @@ it('shows a reservation’s deposit, and no deadline once it has one', async () 
   const { code, reservedUntil } = await guest.window.reserve(basket)
   const payments = cash(10_00)
   await foyer.staff.orders.deposit({ orderId: basket.orderId, operationId: newId(), payments })
+  expect(await refusalOf(guest.window.cancel({ codes: [code] }))).toMatchObject({ why: 'staff-only' })
   const shown = await guest.window.find({ codes: [code] })
   expect([reservedUntil, shown.reservedUntil, shown.depositMinor]).toEqual([
     expect.any(String),

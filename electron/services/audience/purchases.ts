@@ -16,21 +16,31 @@ import { sellerOf } from './seller'
 import { slowed } from './slowed'
 import type { Visit } from './visit'
 
-const sendsMail = ({ replica }: KioskDependencies) => settingOf(replica.state, 'mail') !== undefined
+export const sendsMail = ({ replica }: KioskDependencies) => settingOf(replica.state, 'mail') !== undefined
 
-/** @returns the recipient's address @throws Refusal `NO_MAIL_ADDRESS`, `ORDER_IS` */
-async function mail(parts: KioskDependencies, order: Order, occasion: string): Promise<string> {
+/**
+ * @param typed an address for this order alone
+ * @returns the recipient's address
+ * @throws Refusal `NO_MAIL_ADDRESS`, `ORDER_IS`
+ */
+export async function mail(
+  parts: KioskDependencies,
+  order: Order,
+  occasion: string,
+  typed?: string,
+): Promise<string> {
   const { orderId } = order
-  const address = sendsMail(parts) && (await addressOfOrder(parts, order))
+  const address = sendsMail(parts) && (typed ?? (await addressOfOrder(parts, order)))
   if (!address) throw new Refusal('NO_MAIL_ADDRESS', {})
   // The id is derived, so that a page cannot choose it.
-  await sendOrder(parts, sellerOf(parts), { orderId, operationId: v5(`${orderId} ${occasion}`, v5.URL) })
+  const operationId = v5(`${orderId} ${occasion}`, v5.URL)
+  await sendOrder(parts, sellerOf(parts), { orderId, operationId, address: typed })
   return readableAddress(address)
 }
 
 /** Emails a new reservation's code if possible. The reservation is valid either way. @returns the address */
-export const confirmByMail = (parts: KioskDependencies, order: Order): Promise<string | undefined> =>
-  mail(parts, order, 'reserved').catch((err: unknown) => {
+export const confirmByMail = (parts: KioskDependencies, order: Order, typed?: string) =>
+  mail(parts, order, 'reserved', typed).catch((err: unknown) => {
     if (!isRefusal(err, 'NO_MAIL_ADDRESS'))
       parts.log.warn({ 'event.action': 'mail-not-queued', err }, 'could not email a reservation confirmation')
     return undefined

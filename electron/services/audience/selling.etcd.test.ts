@@ -160,7 +160,7 @@ it('derives an order’s code from a venue secret that survives a restart and is
   expect(printable(kv.key, kv.value)).toMatchObject({ collectSecret: '(hidden)' })
 })
 
-it('row 32: a customer reserves over the network, collects by code only once, and cancels where allowed', async () => {
+it('row 32: a customer reserves over the network, collects by code only once, and cancels', async () => {
   const [home, screen] = [phone('10.0.0.7'), foyer.guest()]
   const basket = await chosen(home, seats(4))
   expect(await refusalOf(home.window.buy(basket))).toEqual({ code: 'WINDOW_CANNOT', why: 'no-card-terminal' })
@@ -179,8 +179,6 @@ it('row 32: a customer reserves over the network, collects by code only once, an
   const other = await screen.window.reserve(await chosen(screen, seats(5)))
   expect([other.hasSlip, foyer.printer.sheets[1]?.code]).toEqual([true, other.code])
   const cancel = () => screen.window.cancel({ codes: [other.code] })
-  expect(await refusalOf(cancel())).toMatchObject({ code: 'ASK_AT_COUNTER', why: 'staff-only' })
-  await foyer.staff.audienceDesk.setCancelling({ eventId, isAllowed: true })
   expect([await cancel(), await cancel()]).toMatchObject([{ status: 'released' }, { status: 'released' }])
   await expect.poll(placesLeft).toBe(39)
 })
@@ -278,7 +276,7 @@ it('counts a reservation whose response was lost, and releases it even though th
   const baskets = await openBaskets(parts, unlucky.parts, new Set())
   const reserve = async (slot: number) => {
     await baskets.choose(visit, seats(slot))
-    return baskets.reserve(visit, visit.state.basket?.orderId ?? '', undefined)
+    return baskets.reserve(visit, { orderId: visit.state.basket?.orderId ?? '' })
   }
   unlucky.fail('reservedUntil', 'answer-lost')
   await expect(reserve(4)).rejects.toMatchObject({ kind: 'outcome-unknown' })

@@ -9,6 +9,8 @@ import { createCredentials } from './credentials'
 import { devicesAt } from './devices'
 import type { KioskDependencies } from './parts'
 import { createProgramme } from './programme'
+import { sendsMail } from './purchases'
+import { createReceipts } from './receipts'
 import { createServing } from './serving'
 import { shownBasket } from './shown'
 import type { Origin, Visit } from './visit'
@@ -60,7 +62,10 @@ export function createAudience(parts: KioskDependencies) {
       signOut(parts, visit)
       visit.stranger = newId()
       visit.last = undefined
+      visit.paid = undefined
       await opened?.baskets.release(visit)
+      // The next customer in the foyer has reserved nothing.
+      visit.set({})
     })
   }
 
@@ -81,6 +86,7 @@ export function createAudience(parts: KioskDependencies) {
       rules: audienceRulesOf(replica.state),
       at: origin.at,
       sendsCodes: parts.accounts.sendsCodes(),
+      sendsMail: sendsMail(parts),
       ...devicesAt(parts, origin),
     }
   }
@@ -95,6 +101,8 @@ export function createAudience(parts: KioskDependencies) {
         customer: customer?.profile,
         paying,
         isPrinting,
+        reserved: opened?.baskets.reservedBy(visit) || undefined,
+        key: customer?.key,
       }
       await visit.told.changed(state, signal)
     }
@@ -106,6 +114,7 @@ export function createAudience(parts: KioskDependencies) {
     ...createCredentials(parts, visit),
     ...createWaitingList(parts, visit),
     ...createBoxOffice(parts, visit, shop),
+    ...createReceipts(parts, visit),
     welcome: () => welcome(visit),
     events: (_: unknown, signal: Signal) => programme.events(signal),
     search: ({ text }: Input<'audience', 'search'>) => programme.search(text),

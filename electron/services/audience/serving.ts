@@ -14,6 +14,7 @@ import { askAtCounter, isPlainReservation, shownOrder } from './orders'
 import type { KioskDependencies } from './parts'
 import { beginPickup, clearUp, leaveToCounter, settle } from './pickup'
 import { endPickup, handOut, wasHandedOut } from './pickups'
+import { receiptWaysOf } from './receipts'
 import { sellerOf } from './seller'
 import type { Visit } from './visit'
 
@@ -42,6 +43,7 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
     isBusy = true
     try {
       if (prints || dueMinor === 0) await requirePaper(parts)
+      visit.paid = undefined
       return await withPickup(visit, sale, begin)
     } finally {
       isBusy = false
@@ -65,7 +67,7 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
         await end(orderId)
         return { is: 'not-paid', why: outcome.why }
       }
-      if (order.status === 'sold') return await print(visit, order)
+      if (order.status === 'sold') return await print(visit, order, card !== undefined)
       await leaveToCounter(terminal, orderId, 'card-unknown')
     } catch (err) {
       if (isRefusal(err, 'ASK_AT_COUNTER')) return giveUp(sale, err)
@@ -85,13 +87,16 @@ export function createServing(parts: KioskDependencies, terminal: Unattended) {
     throw error
   }
 
-  async function print(visit: Visit, order: Order): Promise<KioskSaleResult> {
+  async function print(visit: Visit, order: Order, isJustPaid: boolean): Promise<KioskSaleResult> {
+    const receiptWays = isJustPaid && order.totalMinor > 0 ? await receiptWaysOf(parts, order) : undefined
     if (!(await handOut(terminal, sellerOf(parts), order))) throw askAtCounter('collected', order)
+    visit.paid = receiptWays && { order, receiptWays }
     visit.set({ isPrinting: true })
     const isOut = await paper.handOver(order).finally(() => visit.set({ isPrinting: false }))
     if (!isOut) await leaveToCounter(terminal, order.orderId, 'not-printed')
     else await end(order.orderId)
-    return { is: isOut ? 'printed' : 'at-counter', order: shownOrder(parts, order) }
+    const shown = shownOrder(parts, order)
+    return isOut ? { is: 'printed', order: shown, receiptWays } : { is: 'at-counter', order: shown }
   }
 
   /** Tries once, then retries in the background so that the customer is not kept waiting. */

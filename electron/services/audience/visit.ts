@@ -1,7 +1,8 @@
 import { bulkhead } from 'cockatiel'
-import type { CustomerProfile, KioskVisit as VisitView } from '#shared/audience/contract'
+import type { CustomerProfile, ReceiptWay, KioskVisit as VisitView } from '#shared/audience/contract'
 import { newId } from '#shared/base/ids'
 import { Refusal } from '#shared/contract/refusals'
+import type { Order } from '#shared/orders/order'
 import type { PlaceSelection } from '#shared/selling/contract'
 import { toldState } from '../../data/replica'
 
@@ -11,7 +12,9 @@ export type Origin = { at: 'foyer' } | { at: 'network'; address: string }
 interface VisitState {
   /** `wanted` is the customer's latest request. */
   basket?: { basketId: string; orderId: string; wanted: readonly PlaceSelection[] } | undefined
-  customer?: { username: string; token: string; profile: CustomerProfile } | undefined
+  customer?:
+    | { username: string; token: string; profile: CustomerProfile; key: string | undefined }
+    | undefined
   paying?: (NonNullable<VisitView['paying']> & { paymentId: string }) | undefined
   isPrinting?: boolean
 }
@@ -31,6 +34,8 @@ export class Visit {
   activeAt = 0
   /** The outcome of the last basket, in case the page retries. */
   last: { call: string; answer: unknown } | undefined
+  /** The order that this customer has just paid in the foyer. */
+  paid: { order: Order; receiptWays: ReceiptWay[] } | undefined
   readonly #queue = bulkhead(1, Number.MAX_SAFE_INTEGER)
   readonly #running = new Map<string, Promise<unknown>>()
 
@@ -38,6 +43,8 @@ export class Visit {
     readonly origin: Origin,
     /** Aborts when the visit ends. */
     readonly closed: AbortSignal,
+    /** Replaces the key that a phone reconnects with, if it has one. */
+    readonly renewKey: () => string | undefined = () => undefined,
   ) {}
 
   get state(): VisitState {

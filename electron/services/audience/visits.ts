@@ -79,15 +79,25 @@ export function createVisits(
     return one
   }
 
+  function newKey(one: Attended): string {
+    if (one.key) byKey.delete(one.key)
+    one.key = randomBytes(24).toString('base64url')
+    byKey.set(one.key, one)
+    return one.key
+  }
+
   function attended(origin: Origin, closed: AbortSignal): Attended {
     closed.throwIfAborted()
     const known = byConnection.get(closed)
     if (known) return known
     const ending = new AbortController()
-    const visit = new Visit(origin, ending.signal)
+    const visit = new Visit(origin, ending.signal, () =>
+      ending.signal.aborted ? undefined : one.key && newKey(one),
+    )
+    const one: Attended = { visit, ending, connections: new Set() }
     all.add(visit)
     closed.addEventListener('abort', () => detach(closed), { once: true })
-    return attach(closed, { visit, ending, connections: new Set() })
+    return attach(closed, one)
   }
 
   return {
@@ -103,9 +113,7 @@ export function createVisits(
         detach(closed)
         attach(closed, one)
       }
-      one.key ??= randomBytes(24).toString('base64url')
-      byKey.set(one.key, one)
-      return one.key
+      return one.key ?? newKey(one)
     },
   }
 }

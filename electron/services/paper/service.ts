@@ -63,6 +63,8 @@ export interface PrintService
   reprinted(order: Order, places: Place[]): Promise<{ jobId?: string }>
   /** Prints tickets for a customer who is waiting at the printer. @returns whether all of them were printed */
   handOver(order: Order): Promise<boolean>
+  /** Like `handOver`, for the order's receipt. */
+  handOverReceipt(order: Order): Promise<boolean>
   /** Prints a customer's reservation with its collection code, if the printer is ready. @returns whether it was printed */
   printReservation(order: Order, code: string): Promise<boolean>
   /** Prints a receipt formatted by another device. @returns whether it was printed */
@@ -268,6 +270,9 @@ export async function createPaper(options: PrintServiceOptions): Promise<PrintSe
         printing !== undefined && printNow(spool, desk, saleOf(order, { ...printing, printsTickets: true }))
       )
     },
+    handOverReceipt: async order =>
+      hasReceiptPrinter(settings.current) &&
+      printNow(spool, desk, jobOf(options, order, [], { receipt: true })),
     printReservation: (order, code) =>
       printSlipNow(spool, { on: 'receipts', read: async () => documents.reservation(order, code) }).catch(
         (error: unknown) => {

@@ -9,7 +9,14 @@ import { longNames } from '../../gallery/troubles'
 function inFoyer({ answers, seated, basket }: Recording) {
   const welcome = { ...answers['system.welcome'], rules: usualAudienceRules }
   Object.assign(answers, {
-    'audience.welcome': { ...welcome, deviceName: 'T01', at: 'foyer', pays: 'driven', prints: true },
+    'audience.welcome': {
+      ...welcome,
+      deviceName: 'T01',
+      at: 'foyer',
+      pays: 'driven',
+      prints: true,
+      sendsMail: true,
+    },
     'audience.events': answers['events.feed'],
     'audience.inventory': seated,
     'audience.visit': { basket: { ...basket, feeMinor: 0, deadlineInMs: 600_000 } },
@@ -90,6 +97,19 @@ export const states: Record<string, GalleryState> = {
     names: longNames,
     guest: ({ seated }) => ({ view: { is: 'event', eventId: seated.value.event.eventId } }),
     shows: ({ guestText }) => guestText.event.prices,
+  },
+  'window/reserve': {
+    ...foyer,
+    names: longNames,
+    guest: () => ({ view: { is: 'reserve' } }),
+    shows: ({ guestText }) => guestText.reserving.emailHint,
+  },
+  'window/receipt': {
+    ...foyer,
+    guest: recording => ({
+      service: { is: 'printed', order: orderIn(recording), receiptWays: ['paper', 'typed-address'] },
+    }),
+    shows: ({ guestText }) => guestText.receipt.print,
   },
   'window/tickets': {
     path: '/',

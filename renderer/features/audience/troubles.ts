@@ -29,6 +29,9 @@ export const outOfOrder = (what: keyof typeof codes): KioskError => ({
 export const notPaid = (why: CardProblem): KioskError =>
   why === 'declined' || why === 'aborted' ? text.refused[why] : outOfOrder('noCardTerminal')
 
+export const reservationLimit = (limit: number, reserved = 0): KioskError =>
+  reserved > 0 ? text.refused.reservedAlready(limit, reserved) : text.refused.tooMany.guest(limit)
+
 /**
  * Turns a call failure into a message for customers. The staff messages are unsuitable because they mention keys, tills
  * and other people.
@@ -43,7 +46,7 @@ export function troubleOf(failure: unknown): KioskError {
   if (isRefusal(failure, 'ASK_AT_COUNTER')) return say.atCounter[failure.data.why]
   if (isRefusal(failure, 'TOO_MANY_PLACES')) {
     const { of, limit, reserved } = failure.data
-    return reserved ? say.reservedAlready(limit, reserved) : say.tooMany[of](limit)
+    return of === 'guest' ? reservationLimit(limit, reserved) : say.tooMany[of](limit)
   }
   if (isRefusal(failure, 'LIMIT_EXCEEDED'))
     return say.limit(named(worded(failure.data.name)), failure.data.limit)

@@ -6,7 +6,6 @@ import type { PlannedInventory } from '../../stores/inventory'
 import { terminal } from '../../transport'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
-import { CheckBox } from '../../ui/check-box'
 import { ConfirmPrompt, confirmIfNeeded } from '../../ui/confirm-prompt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { Meter } from '../../ui/meter'
@@ -36,9 +35,6 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
     await terminal.events.remove({ eventId })
     navigate('/manage/events')
   })
-  const setCancellable = useAction(
-    async (isAllowed: boolean) => void (await terminal.audienceDesk.setCancelling({ eventId, isAllowed })),
-  )
   const isCalledOff = Boolean(event.cancellation || event.postponement)
   const isOpen = status === 'on-sale'
   const isOver = status === 'archived' || (status !== 'draft' && !isListed(event, now))
@@ -71,11 +67,6 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
                 {isOpen ? text.close : status === 'draft' ? text.openDraft : text.open}
               </Button>
               {isOpen && <p className="text-ink-faint text-meta">{text.closeHint}</p>}
-              <CheckBox
-                label={text.visitorsCancel}
-                checked={event.visitorsCancel ?? false}
-                onChecked={is => void setCancellable.run(is)}
-              />
             </>
           )}
           <Button
@@ -118,7 +109,6 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
           )}
         </div>
         <FailureCallout state={setState.state} />
-        <FailureCallout state={setCancellable.state} />
         {(isOpen || status === 'closed') && !isOver && <GuestLink eventId={eventId} />}
       </div>
     </Card>

@@ -52,7 +52,14 @@ export const guestText: Catalogue['guestText'] = {
     split: 'Diese Plätze liegen nicht alle nebeneinander.',
     each: (type, price, amount) => `${type}, ${price}: je ${amount}.`,
     instead: (type, n) => `${type}: ${tickets(n)} gibt es nicht. Stattdessen bekommen Sie:`,
+    otherDate: {
+      ask: (n, held, shown) =>
+        `Im Warenkorb: ${tickets(n)} für ${held}. Möchten Sie ${shown} stattdessen oder zusätzlich?`,
+      instead: 'Stattdessen',
+      asWell: 'Zusätzlich',
+    },
     prices: 'Tickets und Preise',
+    ended: n => `Nicht mehr im Verkauf (${count(n)})`,
     plusTax: 'Eine etwaige Steuer kommt im Warenkorb hinzu.',
     withFee: amount => `Die Preise enthalten ${amount} Gebühr je Ticket.`,
     party: n => `für ${count(n)} Personen`,
@@ -87,6 +94,22 @@ export const guestText: Catalogue['guestText'] = {
     keptFor: time => `Eine Reservierung gilt ${time} lang. Sie zahlen beim Abholen.`,
     keptUntil: moment => `Eine Reservierung gilt bis: ${moment}. Sie zahlen beim Abholen.`,
     counterOnly: 'Tickets gibt es an der Kasse.',
+  },
+  reserving: {
+    title: 'Tickets reservieren',
+    back: 'Zurück zur Veranstaltung',
+    who: 'Ihre Angaben',
+    optionalEmail: 'E-Mail-Adresse (freiwillig)',
+    emailHint: 'Wir senden Ihnen Ihren Code und informieren Sie über Änderungen.',
+  },
+  receipt: {
+    print: 'Beleg drucken',
+    mail: 'Beleg per E-Mail',
+    hint: 'Die E-Mail enthält auch eine Kopie Ihrer Tickets.',
+    send: 'Beleg senden',
+    printed: 'Bitte nehmen Sie Ihren Beleg.',
+    notPrinted: 'Der Beleg wurde nicht gedruckt. Bitte fragen Sie an der Kasse.',
+    mailed: 'Ihr Beleg ist per E-Mail unterwegs.',
   },
   service: {
     waiting: say('Einen Moment', 'Bitte warten Sie.'),
@@ -154,8 +177,8 @@ export const guestText: Catalogue['guestText'] = {
     givenBack: 'Zurückgezahlt',
     newGift: amount =>
       `${amount} gingen auf eine neue Geschenkkarte. Falls Sie sie noch nicht haben, erhalten Sie sie mit dieser Nummer an der Kasse.`,
-    noAccount:
-      'Sie haben ohne Anmeldung reserviert. Die Reservierung gehört zu keinem Konto, und bei Änderungen erhalten Sie keine E-Mail. Sehen Sie vor Ihrem Besuch unter „Mein Auftrag“ nach.',
+    noMail:
+      'Bei Änderungen können wir Ihnen keine E-Mail senden. Sehen Sie vor Ihrem Besuch unter „Mein Auftrag“ nach.',
     showAtDoor: 'Zeigen Sie diesen Code am Einlass.',
     ticketOf: (n, of) => `Ticket ${count(n)} von ${count(of)}`,
     previous: 'Voriges Ticket',

@@ -77,7 +77,14 @@ export const guestText = {
     split: 'These seats are not all together.',
     each: (type: string, price: string, amount: string) => `${type}, ${price}: ${amount} each.`,
     instead: (type: string, n: number) => `We can’t offer ${tickets(n)} in ${type}. Here is an alternative:`,
+    otherDate: {
+      ask: (n: number, held: string, shown: string) =>
+        `Your basket has ${tickets(n)} for ${held}. Would you like ${shown} instead, or as well?`,
+      instead: 'This date instead',
+      asWell: 'As well',
+    },
     prices: 'Tickets and prices',
+    ended: (n: number) => `No longer on sale (${count(n)})`,
     plusTax: 'Any tax is added in the basket.',
     withFee: (amount: string) => `Prices include a fee of ${amount} per ticket.`,
     party: (n: number) => `for ${count(n)} people`,
@@ -112,6 +119,22 @@ export const guestText = {
     keptFor: (time: string) => `Reservations are held for ${time}. You pay when you collect.`,
     keptUntil: (moment: string) => `Reservation expiry: ${moment}. You pay when you collect.`,
     counterOnly: 'Tickets are sold at the counter.',
+  },
+  reserving: {
+    title: 'Reserve your tickets',
+    back: 'Back to the event',
+    who: 'Your details',
+    optionalEmail: 'Email address (optional)',
+    emailHint: 'We will email you your code, and any changes to the event.',
+  },
+  receipt: {
+    print: 'Print receipt',
+    mail: 'Email receipt',
+    hint: 'The email also contains a copy of your tickets.',
+    send: 'Send receipt',
+    printed: 'Please take your receipt.',
+    notPrinted: `The receipt did not print. ${atCounter}`,
+    mailed: 'Your receipt is on its way by email.',
   },
   service: {
     waiting: say('One moment', 'Please wait.'),
@@ -157,8 +180,7 @@ export const guestText = {
     givenBack: 'Refunded',
     newGift: (amount: string) =>
       `${amount} was added to a new gift card. If you do not have it yet, bring your order number to the counter to collect it.`,
-    noAccount:
-      'You made this reservation without signing in, so it is not linked to an account and we cannot email you about changes. Please check “My order” before you visit.',
+    noMail: 'We cannot email you about changes. Please check “My order” before you visit.',
     showAtDoor: 'Show this code at the door.',
     ticketOf: (n: number, of: number) => `Ticket ${count(n)} of ${count(of)}`,
     previous: 'Previous ticket',

@@ -37,7 +37,7 @@ import { otherDatePlan } from './other-date'
 import { paidBackPlan } from './paid-back'
 import { refundPlan, voidPlan } from './refunds'
 import { reissuePlan } from './reissue'
-import { collectPlan, extendPlan, type ReleaseReason, releasePlan } from './reservations'
+import { adoptPlan, collectPlan, extendPlan, type ReleaseReason, releasePlan } from './reservations'
 import type { PlanStep, StepPlan } from './step-plan'
 import {
   notePaymentPlan,
@@ -85,6 +85,7 @@ export interface OrderChanges
   paidByAgency(by: Approved, step: StepId & Pick<BankPayment, 'lostIn'>): Promise<Order>
   paidByShop(by: Approved, step: StepId & ShopRefund): Promise<Order>
   releaseReservation(by: Approved, step: StepId & ReleaseReason): Promise<Order>
+  adoptReservation(by: Approved, step: StepId & { buyer: string }): Promise<Order>
   /** Collects a reservation whose cards were charged elsewhere, without waiting for a device. */
   collectPaid(by: Approved, step: StepId & { payments: readonly CollectionTender[] }): Promise<Order>
   /** Like `collect`, for a card that was authorised online. It also names the buyer of an order from the online shop. */
@@ -184,6 +185,8 @@ export function createOrderChanges(options: OrderChangesOptions): OrderChanges {
         : changeWithBasket('reservation-changed', by, step, basketId, basket =>
             changeReservationPlan(options, by, { ...step, basket }),
           ),
+    adoptReservation: (by, step) =>
+      change('reservation-changed', by, step, adoptPlan(step.buyer), { isUnattended: true }),
     setNote: (by, step) => change('note-set', by, step, notePlan(step)),
     askCard: (by, step) => change('card-asked', by, step, askCardPlan({ ...step, terminalId })),
     swap: (by, step) =>

@@ -81,6 +81,16 @@ export function extendPlan(step: { until: string; nowMs: number }): PlanStep {
   }
 }
 
+/** Gives a reservation its first customer. @throws Refusal `EDITED_MEANWHILE` if it already has one */
+export function adoptPlan(buyer: string): PlanStep {
+  return order => {
+    const { number, lines, totalMinor, currency } = order
+    if (order.buyer) throw new Refusal('EDITED_MEANWHILE', { what: number })
+    const detail = { tickets: lines.length, totalMinor, currency }
+    return { order: { ...order, buyer }, action: 'reservation-changed', detail, isUnattended: true }
+  }
+}
+
 /** Why a reservation is released: a user asked for it, or it expired at `until`. */
 export type ReleaseReason = { why: 'let-go' } | { why: 'expired'; until: string }
 

@@ -8,10 +8,11 @@ import { classes } from '../../../ui/classes'
 import { catalogue } from '../../../ui/text/language'
 import { useNow } from '../../../ui/use-now'
 import { Key, Picker } from '../parts/controls'
-import { ByEvent, placeOf } from '../parts/tickets'
+import { ByEvent, firstsOf, placeOf } from '../parts/tickets'
 import { choose } from '../state/basket'
 import { buy, reserve } from '../state/service'
-import { useVisit, useWelcome } from '../state/visit'
+import { go, useVisit, useWelcome } from '../state/visit'
+import { reservationLimit } from '../troubles'
 import { momentOf, money, named, text } from '../words'
 import { repriced, without } from './requests'
 
@@ -31,6 +32,7 @@ interface WithBasketProps {
 export function WithBasket({ top, types = [], warning, needsRoom = true, children }: WithBasketProps) {
   const basket = useVisit(state => state.basket)
   const [isFolded, setFolded] = useState(needsRoom)
+  const hasChosen = basket?.lines.some(({ eventId }) => eventId === types[0]?.eventId)
   useLayoutEffect(() => setFolded(needsRoom), [needsRoom])
   return (
     <div className="flex min-h-0 grow flex-col md:landscape:flex-row">
@@ -40,7 +42,7 @@ export function WithBasket({ top, types = [], warning, needsRoom = true, childre
           aria-label={text.basket.title}
           className="flex max-h-[52%] shrink-0 flex-col gap-2 overflow-y-auto border-line border-t bg-surface p-3 shadow-floating sm:gap-3 sm:p-4 md:landscape:max-h-none md:landscape:w-84 md:landscape:border-t-0 md:landscape:border-l"
         >
-          <div className={basket ? 'empty:hidden max-sm:hidden' : ''}>{top}</div>
+          <div className={classes('empty:hidden', hasChosen && 'max-sm:hidden')}>{top}</div>
           {basket && (
             <>
               <div
@@ -54,7 +56,15 @@ export function WithBasket({ top, types = [], warning, needsRoom = true, childre
                 </ByEvent>
               </div>
               {isFolded && (
-                <p className="line-clamp-2 shrink-0 text-meta sm:hidden">{inShort(basket.lines)}</p>
+                <div className="shrink-0 text-meta sm:hidden">
+                  {firstsOf(basket.lines).map(({ eventId, eventName, eventStart }) => (
+                    <p key={eventId} className="flex gap-2 font-semibold">
+                      <bdi className="truncate">{named(eventName)}</bdi>{' '}
+                      <span className="shrink-0">{momentOf(eventStart)}</span>
+                    </p>
+                  ))}
+                  <p className="line-clamp-2">{inShort(basket.lines)}</p>
+                </div>
               )}
               <p role="status" className="font-semibold text-warn empty:sr-only">
                 {warning}
@@ -127,6 +137,8 @@ function Checkout({ basket, children }: { basket: CustomerBasket; children: Reac
       ? text.basket.keptUntil(momentOf(untilMs))
       : text.basket.keptFor(catalogue.format.duration(rules.reserveForMs))
   const reserves = rules.reservedAtMost > 0
+  const { customer, reserved = 0 } = useVisit()
+  const isOverLimit = reserved + lines.length > rules.reservedAtMost
   return (
     <div className="grid gap-2 border-line sm:border-t sm:pt-2">
       {addedTaxes.map(({ name, amountMinor }) => (
@@ -146,9 +158,9 @@ function Checkout({ basket, children }: { basket: CustomerBasket; children: Reac
         </span>
         <strong className="figures shrink-0 text-figure">{money(totalMinor, currency)}</strong>
       </p>
-      {reserves && lines.length > rules.reservedAtMost && (
+      {reserves && isOverLimit && (
         <p className="font-medium text-meta text-warn">
-          {text.refused.tooMany.guest(rules.reservedAtMost).what}
+          {reservationLimit(rules.reservedAtMost, reserved).what}
         </p>
       )}
       <div className="flex gap-2 whitespace-nowrap">
@@ -157,7 +169,7 @@ function Checkout({ basket, children }: { basket: CustomerBasket; children: Reac
             {...(pays
               ? { className: 'shrink-0' }
               : { kind: 'primary', icon: Clock, isLarge: true, className: 'grow' })}
-            onClick={reserve}
+            onClick={() => (customer ? reserve() : go({ is: 'reserve' }))}
           >
             {text.basket.reserve}
           </Key>

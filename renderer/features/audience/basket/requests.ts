@@ -24,7 +24,7 @@ export const linesAt = (lines: Lines, type: Type, { priceType }: Price): KioskBa
   lines.filter(line => isOf(type, line) && line.priceType === priceType)
 
 /** Requests the same seats and the same number of standing places. */
-function kept(lines: Lines): PlaceSelection[] {
+export function kept(lines: Lines): PlaceSelection[] {
   return lines.flatMap((line): PlaceSelection[] => {
     const { eventId, areaId, slot, ticketType, priceType } = line
     if (seatOf(line.placeLabel)) return [{ pick: 'slot', eventId, areaId, slot, ticketType, priceType }]

@@ -18,6 +18,7 @@ import { finish } from '../state/service'
 import { boxOffice, type KioskServiceState, tellFailure, useVisit } from '../state/visit'
 import { type KioskError, outOfOrder } from '../troubles'
 import { momentOf, money, text } from '../words'
+import { ReceiptOffer } from './receipt-offer'
 
 /** Shows the progress and outcome of payment and printing. */
 export function ServiceScreen({ service }: { service: KioskServiceState }) {
@@ -33,6 +34,7 @@ export function ServiceScreen({ service }: { service: KioskServiceState }) {
       words={mailedTo ? { ...words, next: `${words.next}\n${text.order.mailed(mailedTo)}` } : words}
       beside={order && !isOnPaper && <OrderCard order={order} isForCounter={service.is !== 'reserved'} />}
     >
+      {service.is === 'printed' && service.receiptWays && <ReceiptOffer ways={service.receiptWays} />}
       <Key kind="primary" isLarge className="w-56" onClick={finish}>
         {text.service.done}
       </Key>
@@ -95,7 +97,11 @@ function Stage(props: { icon: LucideIcon; words: KioskError; beside?: ReactNode;
             {words.next}
           </p>
           {words.code && <StaffCode code={words.code} />}
-          {children && <div className="order-last mt-3 max-sm:sticky max-sm:bottom-0">{children}</div>}
+          {children && (
+            <div className="order-last mt-3 grid justify-items-center gap-3 max-sm:sticky max-sm:bottom-0">
+              {children}
+            </div>
+          )}
         </div>
         {beside && <div className="w-84 max-w-full shrink-0">{beside}</div>}
       </div>

@@ -8,6 +8,7 @@ import { go } from '../state/visit'
 import { dayOf, momentOf, named, text, timeOf } from '../words'
 import { Follow } from './follow'
 import { HowMany } from './how-many'
+import { OtherDate } from './other-date'
 import { Prices } from './prices'
 import { SeatList } from './seat-list'
 import { SeatMap } from './seat-map'
@@ -79,6 +80,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
     >
       <Sheet>
         <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
+        <OtherDate sale={sale} />
         {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}
         {inventory.plan.count > 0 && (
           <Choices

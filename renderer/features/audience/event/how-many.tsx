@@ -4,7 +4,8 @@ import { priceFor } from '../../../sale/rules/offers'
 import { withBest } from '../basket/requests'
 import { Key } from '../parts/controls'
 import { choose } from '../state/basket'
-import { useWelcome } from '../state/visit'
+import { useVisit, useWelcome } from '../state/visit'
+import { reservationLimit } from '../troubles'
 import { money, named, text } from '../words'
 import type { KioskSale } from './use-inventory'
 
@@ -12,7 +13,13 @@ const counts = [1, 2, 3, 4, 5]
 
 /** Selects the best available places with one touch. Uses the first ticket type that has enough places, at its standard price. */
 export function HowMany({ sale, onBest }: { sale: KioskSale; onBest(isSeated: boolean): void }) {
-  const { placesAtMost } = useWelcome().rules
+  const { pays, rules } = useWelcome()
+  const { placesAtMost, reservedAtMost } = rules
+  const reserved = useVisit(state => state.reserved)
+  const limit =
+    pays || reservedAtMost === 0 || reservedAtMost - (reserved ?? 0) > placesAtMost
+      ? text.refused.tooMany.basket(placesAtMost)
+      : reservationLimit(reservedAtMost, reserved)
   const { event, stocks, lines } = sale
   const stockFor = (count: number) =>
     stocks.find(({ type, whyNot, left }) => {
@@ -65,7 +72,7 @@ export function HowMany({ sale, onBest }: { sale: KioskSale; onBest(isSeated: bo
       {lines.length === 0 && (
         <p className="text-ink-soft">
           {first.sells.by === 'zones' && `${text.event.bestSeats} `}
-          {each(first)}
+          {each(first)} {limit.what}
           {insteads.map(words => (
             <span key={words} className="block font-medium text-ink">
               {words}

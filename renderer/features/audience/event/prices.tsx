@@ -19,20 +19,35 @@ export function Prices({ sale, isPicked }: PricesProps) {
   const { currency, feeMinor = 0 } = sale.event
   const addsTax = useWelcome().charges.addedTaxes?.some(({ rate }) => rate > 0)
   const notes = [feeMinor > 0 && text.event.withFee(money(feeMinor, currency)), addsTax && text.event.plusTax]
+  // Tickets that are already in the basket stay in view.
+  const ended = sale.stocks.filter(
+    ({ whyNot, type }) => whyNot === 'ended' && !sale.lines.some(line => line.ticketType === type.type),
+  )
+  const cards = (stocks: Stock[]) => (
+    <div className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,--spacing(74)),1fr))] items-start gap-3">
+      {stocks.map(stock => (
+        <section key={stock.type.type} className={classes(cardLook, 'grid gap-1.5 p-4')}>
+          <StockTitle stock={stock} />
+          {stock.type.prices.map(price => (
+            <PriceRow key={price.priceType} sale={sale} isPicked={isPicked} stock={stock} price={price} />
+          ))}
+        </section>
+      ))}
+    </div>
+  )
   return (
     <section className="grid gap-2">
       <h2 className="text-title">{text.event.prices}</h2>
       <p className="text-ink-soft empty:hidden">{notes.filter(Boolean).join(' ')}</p>
-      <div className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,--spacing(74)),1fr))] items-start gap-3">
-        {sale.stocks.map(stock => (
-          <section key={stock.type.type} className={classes(cardLook, 'grid gap-1.5 p-4')}>
-            <StockTitle stock={stock} />
-            {stock.type.prices.map(price => (
-              <PriceRow key={price.priceType} sale={sale} isPicked={isPicked} stock={stock} price={price} />
-            ))}
-          </section>
-        ))}
-      </div>
+      {cards(sale.stocks.filter(stock => !ended.includes(stock)))}
+      {ended.length > 0 && (
+        <details>
+          <summary className="cursor-pointer py-3 text-ink-soft text-tender">
+            {text.event.ended(ended.length)}
+          </summary>
+          {cards(ended)}
+        </details>
+      )}
     </section>
   )
 }

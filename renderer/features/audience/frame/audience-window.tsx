@@ -5,6 +5,7 @@ import { AccountScreen } from '../account/account-screen'
 import { CodeScreen } from '../account/code-screen'
 import { SignInScreen } from '../account/sign-in-screen'
 import { BasketStatus, WithBasket } from '../basket/basket-panel'
+import { ReserveScreen } from '../basket/reserve-screen'
 import { ServiceScreen } from '../basket/service-screen'
 import { CollectScreen } from '../collect/collect-screen'
 import { useScanner } from '../collect/use-scanner'
@@ -128,11 +129,14 @@ function Screen() {
 function Viewed() {
   const view = useVisit(state => state.view)
   const customer = useVisit(state => state.customer)
+  const basket = useVisit(state => state.basket)
+  if (view.is === 'reserve' && basket) return <ReserveScreen basket={basket} />
   if (view.is === 'event') return <EventScreen key={view.eventId} eventId={view.eventId} />
   if (view.is === 'collect') return <CollectScreen />
   if (view.is === 'code' && view.purpose === (customer ? 'address' : 'password'))
     return <CodeScreen view={view} />
-  if (view.is !== 'programme') return customer ? <AccountScreen customer={customer} /> : <SignInScreen />
+  if (view.is !== 'programme' && view.is !== 'reserve')
+    return customer ? <AccountScreen customer={customer} /> : <SignInScreen />
   return (
     <WithBasket>
       <ProgrammeScreen />

@@ -41,7 +41,7 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
   ] as const
   const isOpen = comingIn(order).length > 0
   const showsCode = isForCounter || (isOpen && !lines.every(line => line.doorCode))
-  const isOwnScreen = useWelcome().at === 'network'
+  const { at, sendsMail } = useWelcome()
   return (
     <article aria-label={text.order.title(number)} className={classes(cardLook, 'grid gap-3 p-4 text-left')}>
       <p className="flex flex-wrap justify-between gap-x-3">
@@ -56,15 +56,15 @@ export function OrderCard({ order, isForCounter = false, children }: OrderCardPr
       ))}
       {showsCode && (
         <div className="grid justify-items-center gap-1 rounded-control bg-accent-soft p-3">
-          {isOwnScreen && <QrCode code={code} />}
+          {at === 'network' && <QrCode code={code} />}
           <p className="text-center">
             {isForCounter ? text.collect.number : text.order.code}{' '}
             <strong className="block select-text font-mono text-title">{isForCounter ? number : code}</strong>
           </p>
         </div>
       )}
-      {isOpen && keptCodes().includes(code) && (
-        <p className="rounded-control bg-warn-soft p-3">{text.order.noAccount}</p>
+      {isOpen && !sendsMail && keptCodes().includes(code) && (
+        <p className="rounded-control bg-warn-soft p-3">{text.order.noMail}</p>
       )}
       {performances.map(performance => (
         <Performance key={performance.eventId} order={order} performance={performance} />

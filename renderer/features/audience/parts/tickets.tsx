@@ -9,11 +9,14 @@ export const placeKey = ({ eventId, areaId, slot }: CustomerTicket) => `${eventI
 export const placeOf = ({ areaName, placeLabel, ticketName }: CustomerTicket): string =>
   seatOf(placeLabel) ? `${named(areaName)} · ${named(placeLabel)}` : named(ticketName)
 
+/** The first ticket for each event. */
+export const firstsOf = (lines: readonly CustomerTicket[]) =>
+  lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)
+
 /** Tickets grouped by event. */
 export function ByEvent(props: { lines: CustomerTicket[]; children: (line: CustomerTicket) => ReactNode }) {
   const { lines, children } = props
-  const firsts = lines.filter(line => lines.find(({ eventId }) => eventId === line.eventId) === line)
-  return firsts.map(({ eventId, eventName, eventStart }) => (
+  return firstsOf(lines).map(({ eventId, eventName, eventStart }) => (
     <div key={eventId} className="grid gap-1">
       <p>
         <bdi className="font-semibold">{named(eventName)}</bdi>{' '}

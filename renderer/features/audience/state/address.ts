@@ -3,7 +3,7 @@ import { accountPath, eventPath } from '#shared/audience/links'
 import type { Named } from '#shared/customers/name'
 
 export type KioskView =
-  | { is: 'programme' | 'collect' | 'account' }
+  | { is: 'programme' | 'collect' | 'account' | 'reserve' }
   | { is: 'event'; eventId: string }
   /** The sign-in view, which returns to an event afterwards. */
   | { is: 'sign-in'; eventId: string }

@@ -7,6 +7,7 @@ import { text } from '../words'
 import { addressedView } from './address'
 import { isChoosing } from './basket'
 import { followCustomer } from './customer'
+import { adoptKeptCodes } from './kept-codes'
 import { recall, remember } from './on-phone'
 import { keepRefreshing } from './refresh'
 import { boxOffice, isInFoyer, isLeaving, showBasket, takeWelcome, tell, useVisit, useWindow } from './visit'
@@ -43,13 +44,15 @@ const greet: Greet = async ({ audience }) => {
   await takeWelcome(welcome)
 }
 
-function takeVisit({ basket, customer, paying, isPrinting }: KioskVisit) {
+function takeVisit({ basket, customer, paying, isPrinting, reserved, key }: KioskVisit) {
   if (isLeaving()) return
+  if (key) remember('visit', key)
   const before = useVisit.getState()
   if (before.basket && !basket && !before.service && !isChoosing())
     tell(() => text.refused.plain.HOLD_EXPIRED)
-  useVisit.setState({ customer, paying, isPrinting })
+  useVisit.setState({ customer, paying, isPrinting, reserved })
   showBasket(basket)
+  if (customer && !before.customer && !isInFoyer()) void adoptKeptCodes()
 }
 
 function followProgramme() {

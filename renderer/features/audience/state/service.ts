@@ -68,9 +68,9 @@ async function acrossBreak<Answer>(ask: () => Promise<Answer>): Promise<Answer> 
   }
 }
 
-export const reserve = () =>
+export const reserve = (guest?: Parameters<typeof boxOffice.reserve>[0]['guest']) =>
   order(async input => {
-    const { hasSlip, mailedTo, ...reserved } = await acrossBreak(() => boxOffice.reserve(input))
+    const { hasSlip, mailedTo, ...reserved } = await acrossBreak(() => boxOffice.reserve({ ...input, guest }))
     keepCode(reserved.code)
     // Update the history, so that a reload shows the reservation rather than the event.
     const view: KioskView = { is: useVisit.getState().customer ? 'account' : 'collect' }

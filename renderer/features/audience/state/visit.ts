@@ -1,5 +1,11 @@
 import { create } from 'zustand'
-import type { CustomerBasket, CustomerOrder, KioskVisit, KioskWelcome } from '#shared/audience/contract'
+import type {
+  CustomerBasket,
+  CustomerOrder,
+  KioskVisit,
+  KioskWelcome,
+  ReceiptWay,
+} from '#shared/audience/contract'
 import { knownLanguage, type Language } from '#shared/base/language'
 import { languageFor } from '#shared/base/venue-languages'
 import type { TerminalClient } from '#shared/contract/index'
@@ -24,6 +30,7 @@ export type KioskServiceState =
       is: 'printed' | 'at-counter' | 'unknown' | 'slip' | 'reserved'
       order: CustomerOrder
       mailedTo?: string | undefined
+      receiptWays?: ReceiptWay[] | undefined
     }
 
 /** All the page's state for the current customer. It is reset to `nobody` for the next customer. */

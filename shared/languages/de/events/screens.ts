@@ -212,7 +212,6 @@ export const eventsText: Catalogue['eventsText'] = {
       copied: 'Kopiert',
       none: 'Ihn zeigt die Kasse, die das Publikumsfenster anbietet; mit einer öffentlichen Adresse jede Kasse.',
     },
-    visitorsCancel: 'Gäste dürfen Reservierungen aufheben',
     closeHint: 'Das Schließen stoppt neue Verkäufe. Offene Warenkörbe können noch bezahlt werden.',
     copy: 'Kopieren',
     cancel: 'Absagen oder verschieben…',

@@ -225,7 +225,6 @@ export const eventsText = {
       copied: 'Copied',
       none: 'The link is shown on the till that hosts the kiosk, or on every till if the kiosk has a public address.',
     },
-    visitorsCancel: 'Customers can cancel reservations',
     closeHint: 'Closing stops new sales. Tickets already in a basket can still be paid for.',
     copy: 'Copy',
     cancel: 'Cancel or postpone…',

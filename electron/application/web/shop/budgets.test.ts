@@ -7,11 +7,10 @@ const caller = (address: string, visitKey?: string) => ({ address, visitKey, ori
 const newResponse = () => new EventEmitter() as ServerResponse
 
 /** How many of 6,000 attempts are let through. */
-const allowed = (attempt: (n: number) => void) =>
+const allowed = (attempt: (n: number) => unknown) =>
   Array.from({ length: 6_000 }).filter((_, n) => {
     try {
-      attempt(n)
-      return true
+      return attempt(n) !== false
     } catch (error) {
       return (error as { code?: string }).code !== 'TOO_MANY_TRIES'
     }
@@ -28,12 +27,12 @@ it('stops a greedy visit without locking out the crowd at its address, and start
 })
 
 it('limits the open requests of an address, and those of all who wait, until they close', () => {
-  const { open, openWait } = createBudgets({ monotonic: () => 0 })
+  const { mayOpen, mayWait } = createBudgets({ monotonic: () => 0 })
   const first = newResponse()
-  open(caller('office'), first)
-  expect(allowed(() => open(caller('office'), newResponse()))).toBe(1_499)
+  mayOpen(caller('office'), first)
+  expect(allowed(() => mayOpen(caller('office'), newResponse()))).toBe(1_499)
   first.emit('close')
-  expect(allowed(() => open(caller('office'), newResponse()))).toBe(1)
-  expect(allowed(() => openWait(newResponse()))).toBe(2_500)
-  expect(allowed(n => open(caller(`home ${n}`), newResponse()))).toBe(6_000)
+  expect(allowed(() => mayOpen(caller('office'), newResponse()))).toBe(1)
+  expect(allowed(() => mayWait(newResponse()))).toBe(2_500)
+  expect(allowed(n => mayOpen(caller(`home ${n}`), newResponse()))).toBe(6_000)
 })

@@ -34,7 +34,7 @@ const encodings = new Map<ShopProcedure, WeakMap<object, Reusable>>(
 
 /** @throws what `refuseCall` answers */
 export async function serveCall(
-  { shop }: Pick<Services, 'shop'>,
+  shop: Services['shop'],
   name: ShopProcedure,
   caller: Caller,
   response: ServerResponse,

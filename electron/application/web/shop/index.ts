@@ -4,7 +4,7 @@ import { shopPaths } from '#shared/shop/paths'
 import type { Log } from '../../../platform/logging/log'
 import { pathOf, type Site } from '../../../services/api/server/site'
 import { readPicture } from '../../../services/branding'
-import { type Caller, shopSettingsOf } from '../../../services/shop'
+import { type Caller, type ShopService, shopSettingsOf } from '../../../services/shop'
 import { type AddressEcho, shopIdOf } from '../../../services/shop/address-test'
 import type { Services } from '../../capabilities'
 import { toOrpc } from '../../router/base'
@@ -12,7 +12,7 @@ import type { PageFiles } from '../serving/page-files'
 import { SECURITY_HEADERS } from '../serving/security-headers'
 import { refuse } from '../serving/serve-sockets'
 import { unsubscribeSite } from '../unsubscribe-site'
-import { createBudgets } from './budgets'
+import { createBudgets, tryAgainSoon } from './budgets'
 import { procedureAt, refuseCall, serveCall } from './calls'
 import { immutable, readShopFiles } from './files'
 import { respondWithPage, servePage } from './page'
@@ -35,13 +35,24 @@ export async function shopSite(
   const budgets = createBudgets(services.clock)
   const noteVisitor = watchAddresses(onOneAddress)
 
+  /** For a visitor who gets no connection to wait on. Asking still keeps their place in the queue. */
+  async function withoutWaiting(): Promise<ShopService> {
+    const shop = await services.shop()
+    const wait: ShopService['wait'] = async (input, caller) => {
+      if ((await shop.wait(input, { ...caller, signal: AbortSignal.timeout(0) })).waiting)
+        throw tryAgainSoon()
+      return {}
+    }
+    return { ...shop, wait }
+  }
+
   async function route(path: string, caller: Caller, response: ServerResponse): Promise<void> {
     const procedure = procedureAt(path)
-    budgets.open(caller, response)
+    if (!budgets.mayOpen(caller, response)) throw tryAgainSoon()
     if (procedure) {
       budgets.spend(caller)
-      if (procedure === 'wait') budgets.openWait(response)
-      return serveCall(services, procedure, caller, response)
+      const shop = procedure === 'wait' && !budgets.mayWait(response) ? withoutWaiting : services.shop
+      return serveCall(shop, procedure, caller, response)
     }
     if (unsubscribe.serves(path)) {
       budgets.spend(caller)

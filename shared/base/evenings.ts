@@ -27,11 +27,16 @@ export const overStart = (read: string, typed: string, before: string): string =
 
 /**
  * Resolves a time typed without a date, relative to a start. For `end`, picks the first occurrence after the start. For
- * `salesUntil`, picks the nearest occurrence.
+ * a closing time, picks the nearest occurrence.
  * @param read the parsed time, on the field's previous date. It is left unchanged if that date is another day of a
  * festival.
  */
-export function besideStart(field: 'end' | 'salesUntil', start: string, read: string, typed: string): string {
+export function besideStart(
+  field: 'end' | 'salesUntil' | 'onlineUntil',
+  start: string,
+  read: string,
+  typed: string,
+): string {
   if (read.slice(0, 10) !== start.slice(0, 10)) return read
   const hoursAfter = (local: string) => (onClock(local) - onClock(start)) / hourMs
   const [best = read] = (isUnmarked(typed) ? [0, 12, 24, 36] : [0, 24])

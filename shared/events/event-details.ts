@@ -4,7 +4,8 @@ import { type Event, instant, type event as storedEvent } from './event'
 
 /**
  * All fields of the event form. An unset field is an empty string or `null`. For `salesFrom` and `salesUntil`, `null`
- * means the default: on sale immediately, until half an hour after the start.
+ * means the default: on sale immediately, until half an hour after the start. Online sales follow the counter's unless
+ * they have their own times.
  */
 export const eventDetails = z
   .strictObject({
@@ -18,6 +19,8 @@ export const eventDetails = z
     doors: instant.nullable(),
     salesFrom: instant.nullable(),
     salesUntil: instant.nullable(),
+    onlineFrom: instant.nullish(),
+    onlineUntil: instant.nullish(),
     currency,
   })
   .refine(({ start, end }) => !end || Date.parse(end) > Date.parse(start), {
@@ -44,7 +47,9 @@ export const eventFields = eventDetails.keyof().options satisfies (keyof typeof 
 export function detailsOf(event: Event): EventDetails {
   const { name, presenter = '', type, location, description, start, currency } = event
   const { end = null, doors = null, salesFrom = null, salesUntil = null } = event
-  return { name, presenter, type, location, description, start, end, doors, salesFrom, salesUntil, currency }
+  const { onlineFrom = null, onlineUntil = null } = event
+  const times = { start, end, doors, salesFrom, salesUntil, onlineFrom, onlineUntil }
+  return { name, presenter, type, location, description, ...times, currency }
 }
 
 /** The event with the form's fields applied. Other fields are unchanged. */
@@ -58,9 +63,11 @@ export function withDetails(
     doors: _doors,
     salesFrom: _from,
     salesUntil: _until,
+    onlineFrom: _onlineFrom,
+    onlineUntil: _onlineUntil,
     ...others
   } = event
-  const { presenter, end, doors, salesFrom, salesUntil, ...always } = details
+  const { presenter, end, doors, salesFrom, salesUntil, onlineFrom, onlineUntil, ...always } = details
   return {
     ...others,
     ...always,
@@ -69,6 +76,8 @@ export function withDetails(
     ...(doors && { doors }),
     ...(salesFrom && { salesFrom }),
     ...(salesUntil && { salesUntil }),
+    ...(onlineFrom && { onlineFrom }),
+    ...(onlineUntil && { onlineUntil }),
   }
 }
 

@@ -185,6 +185,13 @@ export const statusAt = (event: EventSaleTimes & Pick<Event, 'status'>, nowMs: n
 export const isNeverSold = (event: EventSaleTimes & Pick<Event, 'salesFrom'>): boolean =>
   event.salesFrom !== undefined && Date.parse(event.salesFrom) >= salesEndMs(event)
 
+/** Whether an event's own online times leave no time in which to buy. Online sales never outlast the counter's. */
+export function isNeverSoldOnline(event: Event): boolean {
+  const { onlineFrom, onlineUntil, salesFrom } = event
+  const endMs = Math.min(salesEndMs(event), onlineUntil ? Date.parse(onlineUntil) : Infinity)
+  return Boolean(onlineFrom ?? onlineUntil) && Date.parse(onlineFrom ?? salesFrom ?? '') >= endMs
+}
+
 /**
  * Why `type` cannot be sold for `event` at `nowMs` (epoch milliseconds), or undefined if it can be sold.
  * @param timeZone the venue's time zone, in which a pass's day may last 23 or 25 hours

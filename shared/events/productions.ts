@@ -27,6 +27,7 @@ const productionDate = event
     doors: true,
     salesFrom: true,
     salesUntil: true,
+    onlineFrom: true,
     location: true,
     status: true,
     currency: true,
@@ -67,6 +68,7 @@ export type Production = z.infer<typeof production>
 const runTimes = z
   .strictObject({
     salesFrom: instant.nullable(),
+    onlineFrom: instant.nullable(),
     doorsMinutesBefore: z.number().int().min(0).max(doorsMinutesAtMost).nullable(),
     /** If negative, sales close after the start. */
     closesMinutesBefore: z.number().int().min(-closesMinutesAtMost).max(closesMinutesAtMost).nullable(),

@@ -72,7 +72,7 @@ describe('values', () => {
     ['not json', '{', 'not-json'],
     ['another shape', '{"v":1,"name":7}', 'wrong-shape'],
     ['no version', '{"name":"x"}', 'wrong-shape'],
-    ['a newer version of another shape', '{"v":2,"titel":"x"}', 'newer-version'],
+    ['a newer version of another shape', '{"v":99,"titel":"x"}', 'newer-version'],
   ])('report what is wrong with %s', (_, text, problem) => {
     expect(problemWith('event:e1', text)).toMatchObject({ problem })
   })
@@ -117,7 +117,7 @@ describe('values', () => {
   })
 
   it('of a newer version are read but not edited', () => {
-    const value = JSON.stringify({ ...event, v: 2 })
+    const value = JSON.stringify({ ...event, v: 99 })
     const kv = { key: 'event:e1', value, createRevision: 1, modRevision: 1, version: 1, leaseId: undefined }
     expect(keyspace.event.read(kv).name).toBe('Evensong')
     expect(() => keyspace.event.edit(kv)).toThrow('UPDATE_NEEDED')

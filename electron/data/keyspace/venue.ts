@@ -35,6 +35,8 @@ export const event = aggregate('event', ['eventId'], domain.event, {
   repeats: ['eventId'],
   training: 'by-own-rule',
   comesBack: 'alone',
+  version: formatVersions.entries,
+  downgrade: stored => (stored.onlineFrom || stored.onlineUntil ? undefined : stored),
 })
 export const area = aggregate('area', ['eventId', 'areaId'], domain.area, {
   kept: true,

@@ -1,6 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input } from '#shared/contract/service'
-import type { Event, TicketType } from '#shared/events/event'
+import { type Event, isNeverSoldOnline, type TicketType } from '#shared/events/event'
 import { detailsOf, withDetails } from '#shared/events/event-details'
 import type { NewTicketType } from '#shared/events/make-events'
 import { ClusterFailure } from '../../cluster/etcd/model'
@@ -43,6 +43,7 @@ export async function createEvent(
   )
   return editRecord(options, { ...eventEdit(by, eventId), operationId }, async taken => {
     requireFuture(details.start, clock)
+    requireOnlinePeriod(event)
     const { compare, also, detail } = await partsOfNew(options, by, event, step)
     if (taken) throw new Refusal('EDITED_MEANWHILE', { what: details.name })
     return {
@@ -125,7 +126,7 @@ export function editDetails(
     const hasMoved = next.start !== now.start
     if (hasMoved) requireFuture(next.start, clock)
     // Two people may be editing at once. Each of these times was entered relative to the start time that its author saw.
-    for (const field of ['doors', 'end', 'salesUntil'] as const) {
+    for (const field of ['doors', 'end', 'salesUntil', 'onlineUntil'] as const) {
       const meantFor =
         next[field] === wanted[field] && (hasMoved || wanted[field] !== now[field]) ? wanted.start : now.start
       if (meantFor !== next.start)
@@ -133,10 +134,17 @@ export function editDetails(
     }
     const retype = (type: TicketType) => closingWith(type, now.start, next.start, timeZone)
     const edited = detailsChange(event, next)
+    if (!isNeverSoldOnline(event)) requireOnlinePeriod(edited.value)
     const change = { ...edited, value: withRescheduling(event, edited.value), ...(hasMoved && { retype }) }
     if (next.currency === now.currency) return change
     return { ...change, compare: [await requireOnlyBlocks(connection, event)] }
   })
+}
+
+function requireOnlinePeriod(event: Event): void {
+  if (!isNeverSoldOnline(event)) return
+  const issue = { path: 'details.onlineUntil', message: 'Online sales must close after they open.' }
+  throw new Refusal('BAD_REQUEST', { issues: [issue] })
 }
 
 /** Records a change of start time in the event itself, so that customers are notified even if this till crashes now. */

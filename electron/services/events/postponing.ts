@@ -1,5 +1,5 @@
 import type { Input } from '#shared/contract/service'
-import { type Event, isNeverSold } from '#shared/events/event'
+import { type Event, isNeverSold, isNeverSoldOnline } from '#shared/events/event'
 import { detailsOf, withDetails } from '#shared/events/event-details'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -31,16 +31,19 @@ export function postponeEvent(
     requireFuture(start, clock)
     const timeZone = venueOf(replica.state)?.timeZone
     const { time, day } = movingWith(event.start, start, timeZone)
-    const { end, doors, salesUntil, ...details } = detailsOf(event)
+    const { end, doors, salesUntil, onlineUntil, ...details } = detailsOf(event)
     const next = {
       ...details,
       start,
       end: end && time(end),
       doors: doors && time(doors),
       salesUntil: salesUntil && time(salesUntil),
+      onlineUntil: onlineUntil && time(onlineUntil),
     }
     // If the event would now take place before its sales open, move the opening of sales too.
     if (next.salesFrom && isNeverSold(withDetails(event, next))) next.salesFrom = time(next.salesFrom)
+    if (next.onlineFrom && isNeverSoldOnline(withDetails(event, next)))
+      next.onlineFrom = time(next.onlineFrom)
     const edited = detailsChange(event, next)
     const types = await readTypes(connection, eventId)
     return {

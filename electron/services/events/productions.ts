@@ -1,6 +1,6 @@
 import { isRefusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
-import { type Event, isNeverSold } from '#shared/events/event'
+import { type Event, isNeverSold, isNeverSoldOnline } from '#shared/events/event'
 import { detailsOf, type EventDetails, freeId } from '#shared/events/event-details'
 import { productionOf } from '#shared/events/production-of'
 import type { productionsContract, RunTimes } from '#shared/events/productions'
@@ -34,7 +34,7 @@ export function createProductions(
       for (const { event } of performancesOf(await caughtUp(options), productionId, clock.now()))
         await editEvent(options, by, event.eventId, value => {
           const change = detailsChange(value, withTimes(detailsOf(value), times))
-          if (!isNeverSold(change.value)) return change
+          if (!isNeverSold(change.value) && !isNeverSoldOnline(change.value)) return change
           skipped.add(value.start)
           return { value }
         })
@@ -76,6 +76,7 @@ function withTimes(details: EventDetails, times: RunTimes): EventDetails {
   return {
     ...details,
     salesFrom,
+    ...(times.onlineFrom !== undefined && { onlineFrom: times.onlineFrom }),
     ...(doors !== undefined && { doors: before(doors) }),
     ...(closes !== undefined && { salesUntil: before(closes) }),
   }

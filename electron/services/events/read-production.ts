@@ -19,11 +19,12 @@ export function readProduction(state: ReplicaState, productionId: string, nowMs:
     productionId,
     name,
     dates: own.map(({ event }) => {
-      const { eventId, start, end, doors, salesFrom, salesUntil, location, status, currency } = event
+      const { eventId, start, end, doors, salesFrom, salesUntil, onlineFrom, location, status, currency } =
+        event
       const inventory = state.inventories.get(eventId)
       const { left, access, unpriced } = availabilityIn(inventory)
       const { capacity = 0, sold = 0 } = eventRow(inventory) ?? {}
-      const times = { start, end, doors, salesFrom, salesUntil, isOpen: isOpen(event, nowMs) }
+      const times = { start, end, doors, salesFrom, salesUntil, onlineFrom, isOpen: isOpen(event, nowMs) }
       return { eventId, location, status, currency, capacity, sold, left, access, unpriced, ...times }
     }),
     priceLists: priceListsOf(open.length > 0 ? open : own),

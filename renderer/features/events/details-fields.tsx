@@ -63,16 +63,18 @@ export function DetailsFields(props: DetailsFieldsProps) {
     startMs === undefined || doorsMinutes === undefined
       ? text.doorsHint
       : text.doorsAt(timeOfDay(startMs - doorsMinutes * 60_000, timeZone))
-  const time = (name: 'salesFrom' | 'salesUntil' | 'end', hint: string) => (
+  // An opening time is independent of the event's start date and time.
+  const opening = (name: 'salesFrom' | 'onlineFrom', hint: string) => (
+    <DateTimeField {...field(name)} timeZone={timeZone} hint={details[name] === '' ? hint : undefined} />
+  )
+  const closing = (name: 'salesUntil' | 'onlineUntil' | 'end', hint: string) => (
     <DateTimeField
       {...field(name)}
       timeZone={timeZone}
-      // The on-sale time is independent of the event's start date and time.
-      {...(name !== 'salesFrom' &&
-        (near
-          ? { near, placeTime: (read, typed) => besideStart(name, near, read, typed) }
-          : { waitsForDay: dates !== undefined }))}
-      hint={details[name] === '' ? hint : name === 'salesFrom' ? undefined : ofFirst}
+      {...(near
+        ? { near, placeTime: (read, typed) => besideStart(name, near, read, typed) }
+        : { waitsForDay: dates !== undefined })}
+      hint={details[name] === '' ? hint : ofFirst}
     />
   )
   const controls: Record<EventField, ReactNode> = {
@@ -115,9 +117,11 @@ export function DetailsFields(props: DetailsFieldsProps) {
         {currencyFixed && <p className="text-ink-faint text-meta">{text.currencyFixed}</p>}
       </div>
     ),
-    salesFrom: time('salesFrom', text.salesFromHint),
-    salesUntil: time('salesUntil', closesHint([details])),
-    end: time('end', text.endHint),
+    salesFrom: opening('salesFrom', text.salesFromHint),
+    salesUntil: closing('salesUntil', closesHint([details])),
+    onlineFrom: opening('onlineFrom', text.onlineFromHint),
+    onlineUntil: closing('onlineUntil', text.onlineUntilHint),
+    end: closing('end', text.endHint),
     description: (
       <div className="col-span-2">
         <TextArea {...field('description')} />

@@ -27,7 +27,7 @@ export const moment = {
     return instant === undefined ? null : new Date(instant).toISOString()
   },
   problem: momentProblem,
-} satisfies FieldKind<string | null>
+} satisfies FieldKind<string | null | undefined>
 
 /** Describes the default that applies to these dates when the *Sale closes* field is empty. */
 export function closesHint(dates: readonly { end?: string | undefined }[]): string {
@@ -69,6 +69,8 @@ export const fieldKinds: { [Field in EventField]: FieldKind<EventDetails[Field]>
   doors,
   salesFrom: moment,
   salesUntil: moment,
+  onlineFrom: moment,
+  onlineUntil: moment,
   currency: words(shape.currency),
 }
 

@@ -7,7 +7,7 @@ import type { EventDraft } from './draft'
  * get no fixed date until the event is saved.
  */
 
-const fields = ['end', 'salesUntil'] as const
+const fields = ['end', 'salesUntil', 'onlineUntil'] as const
 
 /** Returns the draft with its loose times resolved relative to its start. */
 export function withTimesPlaced(draft: EventDraft): EventDraft {

@@ -1,6 +1,6 @@
 import { instantAt } from '#shared/base/local-time'
 import { typedMinor, typedPrice } from '#shared/base/money'
-import { pricesAtMost } from '#shared/events/event'
+import { pricesAtMost, salesEndMs } from '#shared/events/event'
 import { eventFields } from '#shared/events/event-details'
 import { newStandingArea, newTicketType, type PlanChoice } from '#shared/events/make-events'
 import { isSameName } from '#shared/events/venue-lists'
@@ -81,6 +81,14 @@ export function draftProblems(
   if (!standing.closesLate && closesLate(details, timeZone)) say('salesUntil', text.closesLate)
   if (standing.start === undefined && until !== undefined && until <= nowMs)
     say('salesUntil', text.closedAlready)
+  const [onlineFrom, onlineUntil] = [at(details.onlineFrom), at(details.onlineUntil)]
+  const closes = until ?? at(details.end) ?? (start && salesEndMs({ start: new Date(start).toISOString() }))
+  if (closes && onlineFrom !== undefined && onlineFrom >= closes) say('onlineFrom', text.window)
+  if (onlineUntil !== undefined) {
+    if (onlineUntil <= (onlineFrom ?? from ?? 0)) say('onlineUntil', text.window)
+    if (closes && onlineUntil > closes) say('onlineUntil', text.onlineLater)
+    if (standing.start === undefined && onlineUntil <= nowMs) say('onlineUntil', text.closedAlready)
+  }
 
   const inAll = (licence?.seats ?? 0) + standingPlaces(areas)
   const isOverLicence =

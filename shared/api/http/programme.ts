@@ -158,6 +158,8 @@ const givenEvent = newEvent
       doors: givenInstant.nullable(),
       salesFrom: givenInstant.nullable(),
       salesUntil: givenInstant.nullable(),
+      onlineFrom: givenInstant.nullish(),
+      onlineUntil: givenInstant.nullish(),
     }),
     ticketTypes: z
       .array(newTicketType.extend({ validOn: z.array(givenInstant).max(62).optional() }))

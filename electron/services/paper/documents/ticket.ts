@@ -68,6 +68,8 @@ const onTicket: Record<
   doors: 'own-place',
   salesFrom: 'not-printed',
   salesUntil: 'not-printed',
+  onlineFrom: 'not-printed',
+  onlineUntil: 'not-printed',
   currency: 'own-place',
 }
 

@@ -148,17 +148,19 @@ export function datesIn(
   return { dates, problems: {}, idleException: exceptionOutside(pattern, beginning, end) }
 }
 
+const openings = ['salesFrom', 'onlineFrom'] as const
+
 /**
- * Moves the draft to a new start. Its end and the sale's closing time keep their wall-clock offset, even across a
- * daylight saving change. The on-sale time moves only if `isRolling` is set.
+ * Moves the draft to a new start. Its end and the sales' closing times keep their wall-clock offset, even across a
+ * daylight saving change. The opening times move only if `isRolling` is set.
  */
 export function startingAt(draft: EventDraft, start: string, isRolling = false): EventDraft {
   const { details } = draft
   const laterMs = onClock(start) - onClock(details.start)
   const moved = (local: string) => laterOnClock(local, laterMs)
-  const [end, salesUntil] = [moved(details.end), moved(details.salesUntil)]
-  const salesFrom = isRolling ? moved(details.salesFrom) : details.salesFrom
-  return { ...draft, details: { ...details, start, end, salesFrom, salesUntil } }
+  const fields = ['end', 'salesUntil', 'onlineUntil', ...(isRolling ? openings : [])] as const
+  const times = Object.fromEntries(fields.map(field => [field, moved(details[field])]))
+  return { ...draft, details: { ...details, ...times, start } }
 }
 
 /** Builds a draft for each date. If the typed draft has no start, its times refer to the first date. */

@@ -66,6 +66,6 @@ export function useDates({ typed, series, schedule, original, hasSent }: DatesOp
     /** The production that the dates join, if it exists. */
     joins: isProduction ? kin.productionId : undefined,
     earlier: namesake.productionId === undefined ? undefined : namesake.performances.length,
-    hasOpening: typed.details.salesFrom !== '',
+    hasOpening: typed.details.salesFrom !== '' || typed.details.onlineFrom !== '',
   }
 }

@@ -66,6 +66,10 @@ export const eventsText: Catalogue['eventsText'] = {
     salesFromHint: 'Leer: sofort',
     salesUntil: 'Verkauf bis',
     salesUntilHint: 'Leer: eine halbe Stunde nach Beginn',
+    onlineFrom: 'Onlineverkauf ab',
+    onlineFromHint: 'Leer: mit dem Verkaufsstart',
+    onlineUntil: 'Onlineverkauf bis',
+    onlineUntilHint: 'Leer: wie unter Onlineshop eingestellt',
     salesUntilEndHint: 'Leer: bis zum Ende',
     salesUntilMixedHint: 'Leer: bis zum Ende; ohne Ende eine halbe Stunde nach Beginn',
     currency: 'Währung',
@@ -153,6 +157,7 @@ export const eventsText: Catalogue['eventsText'] = {
     closedAlready: 'Das ist vorbei, also könnte niemand kaufen. Geben Sie eine spätere Zeit ein, oder keine.',
     closesLate:
       'Das ist über einen Tag nach der Vorstellung. Geben Sie bei mehreren Terminen den Schluss des ersten ein, bei einem Festival sein Ende.',
+    onlineLater: 'Der Onlineverkauf kann nicht später enden als der Verkauf an der Kasse.',
     window: 'Der Verkauf muss nach seinem Start enden.',
     capacity: 'Eine ganze Zahl bis 1.000.000.',
     claimed: claimed => `${count(claimed)} sind belegt: Weniger geht nicht.`,

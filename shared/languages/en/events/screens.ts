@@ -70,6 +70,10 @@ export const eventsText = {
     salesUntilHint: 'Default: 30 minutes after the start',
     salesUntilEndHint: 'Default: when the event ends',
     salesUntilMixedHint: 'Default: at the end time, or 30 minutes after the start if there is none',
+    onlineFrom: 'Online sales open',
+    onlineFromHint: 'Default: when sales open',
+    onlineUntil: 'Online sales close',
+    onlineUntilHint: 'Default: as set under Online shop',
     currency: 'Currency',
     currencyFixed: 'The currency is fixed because tickets have already been booked.',
   },
@@ -165,6 +169,7 @@ export const eventsText = {
       'This time is in the past, so no tickets could be sold. Enter a later time or leave it blank.',
     closesLate:
       'This is more than a day after the performance. For a run, enter the closing time for the first date. For a festival, set an end time.',
+    onlineLater: 'Online sales cannot close later than sales at the counter.',
     window: 'Sales must close after they open.',
     capacity: 'Enter a whole number up to 1,000,000.',
     claimed: (claimed: number) => `The capacity cannot be lower than the ${count(claimed)} already in use.`,

@@ -5,7 +5,7 @@ import { doorsProblem, moment, typedMinutes } from '../../field-kinds'
 import type { EventProblems } from '../../problems'
 
 /** A run's times as typed. A time is undefined if it differs between dates. */
-export type TypedTimes = Record<'salesFrom' | 'doors' | 'closes', string | undefined>
+export type TypedTimes = Record<'salesFrom' | 'onlineFrom' | 'doors' | 'closes', string | undefined>
 
 export function typedTimesOf(dates: readonly ProductionDate[], timeZone: string): TypedTimes {
   const shared = (of: (date: ProductionDate) => string) => {
@@ -15,6 +15,7 @@ export function typedTimesOf(dates: readonly ProductionDate[], timeZone: string)
   const before = (start: string, at?: string) => (at ? String(minutesBefore(start, at)) : '')
   return {
     salesFrom: shared(({ salesFrom = null }) => moment.typed(salesFrom, timeZone)),
+    onlineFrom: shared(({ onlineFrom }) => moment.typed(onlineFrom, timeZone)),
     doors: shared(({ start, doors }) => before(start, doors)),
     closes: shared(({ start, salesUntil }) => before(start, salesUntil)),
   }
@@ -29,11 +30,12 @@ function minutesIn(typed: string): number | null {
 }
 
 export function timesProblems(
-  { salesFrom = '', doors = '', closes = '' }: TypedTimes,
+  { salesFrom = '', onlineFrom = '', doors = '', closes = '' }: TypedTimes,
   timeZone: string,
 ): EventProblems {
   const problems = {
     salesFrom: moment.problem(salesFrom, timeZone),
+    onlineFrom: moment.problem(onlineFrom, timeZone),
     doors: doorsProblem(doors),
     closes:
       Math.abs(minutesIn(closes) ?? 0) <= closesMinutesAtMost ? undefined : productionText.times.noMinutes,
@@ -44,10 +46,11 @@ export function timesProblems(
 /** Returns only the changed times, so that each date keeps its own door opening time when the on-sale time changes. */
 export const changedTimes = (
   seen: TypedTimes,
-  { salesFrom, doors, closes }: TypedTimes,
+  { salesFrom, onlineFrom, doors, closes }: TypedTimes,
   timeZone: string,
 ): RunTimes => ({
   ...(salesFrom !== seen.salesFrom && { salesFrom: moment.read(salesFrom ?? '', timeZone) }),
+  ...(onlineFrom !== seen.onlineFrom && { onlineFrom: moment.read(onlineFrom ?? '', timeZone) }),
   ...(doors !== seen.doors && { doorsMinutesBefore: minutesIn(doors ?? '') }),
   ...(closes !== seen.closes && { closesMinutesBefore: minutesIn(closes ?? '') }),
 })

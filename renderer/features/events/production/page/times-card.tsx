@@ -53,14 +53,16 @@ export function TimesCard({ production, onChanged }: { production: Production; o
     >
       {problems => (
         <>
-          <div className="col-span-2">
-            <DateTimeField
-              {...field('salesFrom', details.salesFromHint)}
-              label={details.salesFrom}
-              error={problems.salesFrom}
-              timeZone={timeZone}
-            />
-          </div>
+          {(['salesFrom', 'onlineFrom'] as const).map(name => (
+            <div key={name} className="col-span-2">
+              <DateTimeField
+                {...field(name, details[`${name}Hint`])}
+                label={details[name]}
+                error={problems[name]}
+                timeZone={timeZone}
+              />
+            </div>
+          ))}
           <TextField
             {...field('closes', closesHint(dates))}
             label={details.salesUntil}

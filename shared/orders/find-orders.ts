@@ -53,6 +53,8 @@ export const orderRow = z.looseObject({
   madeAt: z.string(),
   terminalId: z.string(),
   sellerName: z.string(),
+  /** The order was made in the online shop. */
+  isOnline: z.boolean().optional(),
   buyer: buyerName.optional(),
   /** The name on the order, if it does not belong to a registered customer. */
   customerName: z.string().optional(),

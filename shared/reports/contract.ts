@@ -40,6 +40,8 @@ export const reportFilter = z.strictObject({
   ticket: z.string().max(80).optional(),
   /** The fields below filter the page to a single bar in a report's chart. */
   seller: nameId.optional(),
+  /** Where the order was made. Its refunds and exchanges count there too, whoever made them. */
+  channel: z.enum(['counter', 'kiosk', 'online', 'api', 'imported']).optional(),
   terminalId: id.optional(),
   method: z.string().max(80).optional(),
   /** A row of `by-goods`. Only the `orders` report uses it. */

@@ -67,6 +67,7 @@ export const salesReports = {
     ...ofDate,
   },
   'by-seller': { seller: id('username'), name: text('seller'), ...taken, beside },
+  'by-channel': { channel: id('channelId'), name: text('channel'), ...taken, beside },
   'by-terminal': { terminal: text('till'), name: text('name'), ...taken, beside },
   'by-day': { day: { heading: 'day', kind: 'day' }, ...taken },
   /** One row per order for each business day on which it had a payment or refund. Contains no names. */

@@ -1,7 +1,9 @@
+import { windowSeller } from '#shared/audience/seller'
 import { remembering, type VenueMoment } from '#shared/base/business-day'
 import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
+import { shopSeller } from '#shared/shop/seller'
 import {
   addedTaxOf,
   type Booked,
@@ -62,6 +64,12 @@ export function grossByRate(
   )
 }
 
+function channelOf({ seller, terminalId, settledBy = terminalId }: Order): string {
+  if (settledBy === tillElsewhere) return 'imported'
+  if (seller === shopSeller) return 'online'
+  return seller === windowSeller ? 'kiosk' : seller.startsWith('api:') ? 'api' : 'counter'
+}
+
 /** The figures that the reports must show for these orders, which share a currency. Covers one day or all days. */
 export function figuresOf(
   orders: readonly Order[],
@@ -78,14 +86,15 @@ export function figuresOf(
   const add: ExpectedFigures['add'] = (report, row, amounts, dated) => {
     if (!day || (dated && dayName(when(dated)) === day)) addTo(figures, report, row, amounts)
   }
-  const book: ExpectedFigures['book'] = ({ orderId }, { seller, till, ...at }, amounts) => {
+  const book: ExpectedFigures['book'] = (order, { seller, till, ...at }, amounts) => {
     add('overview', '', amounts, at)
     add('by-event-type', '', amounts, at)
     for (const report of ['by-day', 'by-order'] as const) add(report, dayName(when(at)), amounts, at)
     add('by-time', String(when(at).hour), amounts, at)
     add('by-seller', seller, amounts, at)
     add('by-terminal', till, amounts, at)
-    add('orders', orderId, amounts, at)
+    add('by-channel', channelOf(order), amounts, at)
+    add('orders', order.orderId, amounts, at)
     add('corrections', 'Given back', { amount: amounts.refunds ?? 0 }, at)
     add('corrections', 'Due back', { amount: amounts.due ?? 0 }, at)
   }
@@ -110,6 +119,7 @@ export function figuresOf(
       add('overview', '', { beside: net }, booked)
       add('by-order', dayName(when(booked)), { beside: net }, booked)
       add('by-seller', booked.seller, { beside: net }, booked)
+      add('by-channel', channelOf(order), { beside: net }, booked)
       add('by-terminal', booked.till, { beside: net }, booked)
     }
   }

@@ -29,6 +29,7 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
   'by-order': { by: ['day'] },
   'by-hour': { by: ['weekday', 'hour'] },
   'by-seller': { by: ['seller'] },
+  'by-channel': { by: ['channel'] },
   'by-terminal': { by: ['terminal'] },
   'by-event': { by: ['eventId'] },
   'by-event-type': {},

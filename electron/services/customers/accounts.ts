@@ -4,6 +4,7 @@ import type { Service } from '#shared/contract/service'
 import type { NewCustomer } from '#shared/customers/contract'
 import type { Profile } from '#shared/customers/profile'
 import type { BuyerName } from '#shared/orders/find-orders'
+import { shopSeller } from '#shared/shop/seller'
 import { absent, put, unchanged } from '../../cluster/etcd/txn'
 import { keyspace, type User } from '../../data/keyspace'
 import { instantOf } from '../../platform/clock'
@@ -64,6 +65,7 @@ export function createAccounts(parts: CustomerDependencies): CustomerAccounts {
 
   async function create(by: Actor, customer: NewCustomer, more: Partial<User> = {}): Promise<BuyerName> {
     const { username, email } = customer
+    if (username === shopSeller) throw new Refusal('USERNAME_TAKEN', { username })
     const key = keyspace.user.key(username)
     const user: User = {
       ...customer,

@@ -3,6 +3,7 @@ import type { BuyerName, OrderRow } from '#shared/orders/find-orders'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, keptLines, leftMinor, madeAt, nameOn, refundedMinor } from '#shared/orders/order-rules'
 import { inListOrder, seasonsIn } from '#shared/seasons/card'
+import { shopSeller } from '#shared/shop/seller'
 
 /** The maximum number of places listed per event. */
 const namedPlaces = 8
@@ -24,6 +25,7 @@ export function orderRow(
     madeAt: madeAt(order),
     terminalId,
     sellerName,
+    ...(order.seller === shopSeller && { isOnline: true }),
     totalMinor,
     currency,
     ...(buyer && { buyer }),

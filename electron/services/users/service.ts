@@ -1,6 +1,7 @@
 import { Refusal } from '#shared/contract/refusals'
 import type { Input, Service } from '#shared/contract/service'
 import { usualRules } from '#shared/drawers/shift'
+import { shopSeller } from '#shared/shop/seller'
 import type { UserSummary } from '#shared/users/contract'
 import type { Role } from '#shared/users/roles'
 import type { SessionUser } from '#shared/users/session-contract'
@@ -98,7 +99,7 @@ export function createUsers(options: Uses<'connection' | 'replica' | 'auditLog' 
       const edit = { kind: keyspace.user, key, by, what: username, operationId: user.operationId }
       await editRecord(options, edit, async taken => {
         const compare = [await whileAdmin(connection, by)]
-        if (taken) throw new Refusal('USERNAME_TAKEN', { username })
+        if (taken || username === shopSeller) throw new Refusal('USERNAME_TAKEN', { username })
         return { value, compare, action: 'user-created', detail: { role } }
       })
       return { username, name, role, state }

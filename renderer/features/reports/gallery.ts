@@ -173,6 +173,19 @@ export const states: Record<string, GalleryState> = {
   },
   ...overviewStates,
   ...Object.fromEntries(reportStates),
+  'reports/by-channel': {
+    path: '/reports/by-channel',
+    change: ({ reports }) =>
+      reports.unshift({
+        name: 'by-channel',
+        rows: [
+          ['online', 'channel-online', 1_412, 41_230_00, -380_00, 0, 40_850_00, 615_00],
+          ['counter', 'channel-counter', 1_096, 29_104_50, -512_00, 0, 28_592_50, 890_50],
+          ['kiosk', 'channel-kiosk', 143, 3_320_00, 0, 0, 3_320_00, 0],
+        ],
+      }),
+    shows: ({ booksText }) => booksText.values['channel-online'] ?? '',
+  },
   'reports/statement': {
     path: '/reports/statement?productionId=run',
     change: withRun,

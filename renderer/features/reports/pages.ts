@@ -76,6 +76,10 @@ export const reportPages = planned({
     chart: { as: 'bars', by: ['name'], value: 'net' },
     leadsTo: { report: 'orders', by: { seller: 'seller' } },
   },
+  'by-channel': {
+    chart: { as: 'bars', by: ['name'], value: 'net' },
+    leadsTo: { report: 'by-event', by: { channel: 'channel' } },
+  },
   'by-method': {
     shows: 'received',
     chart: { as: 'bars', by: ['method'], value: 'net' },

@@ -56,6 +56,7 @@ const sales: ReportView = {
     page('by-ticket-type'),
     page('by-day'),
     page('by-hour'),
+    page('by-channel'),
     page('by-seller'),
     page('by-method'),
     page('by-goods'),

@@ -1,7 +1,9 @@
+import { windowSeller } from '#shared/audience/seller'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { orderState, orderStates } from '#shared/orders/order-states'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { ReportName } from '#shared/reports/reports'
+import { shopSeller } from '#shared/shop/seller'
 import { audienceQueries } from './audience-queries'
 import { bookQueries } from './book-queries'
 import { buyerToday } from './buyer-today'
@@ -21,6 +23,13 @@ const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(
 
 const isSoldHere = `terminal_id <> '${tillElsewhere}'`
 
+/** Where each order was made. */
+const channels = `(
+      SELECT order_id, CASE
+        WHEN NOT ${isSoldHere} THEN 'imported' WHEN seller = '${shopSeller}' THEN 'online'
+        WHEN seller = '${windowSeller}' THEN 'kiosk' WHEN starts_with(seller, 'api:') THEN 'api' ELSE 'counter' END AS channel
+      FROM orders)`
+
 /** The SQL condition on tickets and payments for each part of a filter. */
 const conditions = {
   // A deleted performance is treated as its own production.
@@ -33,6 +42,7 @@ const conditions = {
   priceKey: '(price_key = $priceKey OR event_id || $priceKey = price_key)',
   ...runConditions,
   seller: 'seller = $seller',
+  channel: `order_id IN (SELECT order_id FROM ${channels} WHERE channel = $channel)`,
   terminalId: 'terminal_id = $terminalId',
   // Used to look up the orders behind a figure in the sales-by-hour report.
   weekday: `weekday = $weekday AND ${isSoldHere}`,
@@ -58,7 +68,7 @@ export function chosen(filter: ReportFilter, isOneOfMany: boolean): string {
   const where = (...all: string[]) => (all.length > 0 ? `WHERE ${all.join(' AND ')}` : '')
   const ofEvent = asked('productionId', 'eventId', 'eventIds', 'eventType')
   const ofTicket = [...ofEvent, ...asked('priceKey', 'zone', 'priceName', 'playsOn', 'seat')]
-  const ofBoth = asked('seller', 'terminalId', 'weekday', 'hour')
+  const ofBoth = asked('seller', 'channel', 'terminalId', 'weekday', 'hour')
   const ofPayment = asked('method')
   const among = (table: string, is: readonly string[]) =>
     is.length > 0 ? [`order_id IN (SELECT order_id FROM ${table} ${where(...is)})`] : []
@@ -146,12 +156,15 @@ const besideTickets = `(
       SELECT day, order_id, seller, terminal_id, paid_minor AS beside FROM chosen_goods
       UNION ALL SELECT day, order_id, seller, terminal_id, held_minor - due_minor FROM chosen_deposits)`
 
-/** Like `by`, but includes non-ticket sales. A seller or till with only non-ticket sales also gets a row. */
-const byWho = (column: string, joins: string) => `
-    SELECT ${column}, coalesce(name, ${column}), coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0),
+/**
+ * Like `by`, but includes non-ticket sales. A seller or till with only non-ticket sales also gets a row.
+ * @param ofOrder the join that supplies `column`, if it belongs to the whole order
+ */
+const byWho = (column: string, joins: string, { name = 'name', ofOrder = '' } = {}) => `
+    SELECT ${column}, coalesce(${name}, ${column}), coalesce(tickets, 0), coalesce(gross, 0), coalesce(refunds, 0),
       coalesce(due, 0), coalesce(net, 0), coalesce(beside, 0)
-    FROM (SELECT ${column}, ${summed} FROM chosen GROUP BY ALL)
-      FULL JOIN (SELECT ${column}, sum(beside) AS beside FROM ${besideTickets} GROUP BY ALL) USING (${column}) ${joins}
+    FROM (SELECT ${column}, ${summed} FROM chosen ${ofOrder} GROUP BY ALL)
+      FULL JOIN (SELECT ${column}, sum(beside) AS beside FROM ${besideTickets} ${ofOrder} GROUP BY ALL) USING (${column}) ${joins}
     ORDER BY 7 DESC, 1, 2`
 
 /** Imported orders have no till, so their seller is shown instead. */
@@ -211,6 +224,10 @@ const written: Record<Exclude<ReportName, RunName>, Query> = {
     ", split_part(price_key, ':', 1), starts_at",
   ),
   'by-seller': byWho('seller', 'LEFT JOIN people ON people.username = seller'),
+  'by-channel': byWho('channel', '', {
+    name: "'channel-' || channel",
+    ofOrder: `JOIN ${channels} USING (order_id)`,
+  }),
   'by-terminal': byWho('terminal_id', `LEFT JOIN (${tillNames}) USING (terminal_id)`),
   'by-method': `${byMethod('chosen_payments')} ORDER BY 5 DESC, 1`,
   received: `

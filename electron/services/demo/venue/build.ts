@@ -15,7 +15,7 @@ import { mapInSlices } from './in-slices'
 import { invoiceSchools } from './invoices'
 import { Office, occasionAt, type ScheduledDemoAction } from './office'
 import { packageEntries } from './packages'
-import { audienceOf } from './past-sales'
+import { audienceOf, moveOnline } from './past-sales'
 import { seededRandom } from './random'
 import { weekOfShifts } from './shifts'
 import { instantText, programmeAt, type Show } from './shows'
@@ -62,6 +62,7 @@ export async function buildDemo(options: {
   addDonations(demo, visits(), customers)
   const trade = lastWeeksTrade({ demo, audiences, calendar, nowMs, random })
   invoiceSchools(demo, audiences, calendar)
+  moveOnline(visits(), calendar.openedDaysAgo(demo.week.days + 1))
 
   const office = new Office(demo)
   const past = [

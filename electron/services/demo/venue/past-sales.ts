@@ -1,5 +1,6 @@
 import { v7 } from 'uuid'
 import type { TicketLine } from '#shared/orders/order'
+import { shopSeller } from '#shared/shop/seller'
 import { allotNumbers } from './allot'
 import { allotSeats } from './allot-seats'
 import type { Calendar } from './calendar'
@@ -127,4 +128,20 @@ function visitAt(
         ? { method: 'cash', notes: random.next() }
         : { method: 'card', cardLastFour: String(random.below(10_000)).padStart(4, '0') },
   }
+}
+
+/**
+ * Attributes known customers' card sales to the online shop. Those made since `untilMs` stay at the counter, because they
+ * are part of a shift.
+ */
+export function moveOnline(visits: readonly DemoVisit[], untilMs: number): void {
+  for (const visit of visits)
+    if (
+      visit.atMs < untilMs &&
+      visit.buyer &&
+      visit.pays.method === 'card' &&
+      !visit.reserves &&
+      !visit.collects
+    )
+      visit.till = { ...visit.till, seller: shopSeller }
 }

@@ -6,7 +6,8 @@ import type { Invoice } from '#shared/orders/invoice'
 import type { Order, TicketLine } from '#shared/orders/order'
 import { withLinesInstead, withShares } from '#shared/orders/order-rules'
 import { sum } from '#shared/orders/worth'
-import { charged } from '#shared/selling/charges'
+import { channelOf, charged } from '#shared/selling/charges'
+import { shopSeller } from '#shared/shop/seller'
 import { keyspace } from '../../../data/keyspace'
 import { actionOf, type CollectionTender, type Making, numbered, placeOf, saleDetail } from '../../selling'
 import type { DemoTill } from './content'
@@ -44,9 +45,12 @@ export function sale(visit: DemoVisit): ScheduledDemoAction {
     at,
     happen(office) {
       const { users, people, venue, charges } = office.demo
-      const sellerName = users.find(({ username }) => username === seller)?.name ?? seller
+      const isOnline = seller === shopSeller
+      const sellerName = isOnline
+        ? 'Online shop'
+        : (users.find(({ username }) => username === seller)?.name ?? seller)
       const taxExemption = people.known.find(({ username }) => username === buyer)?.taxExemption
-      const channel = visit.collects ? ('phone' as const) : undefined
+      const channel = isOnline || visit.collects ? channelOf(seller, true) : undefined
       const bought = { buyer, currency: venue.currency, lines, goods, discounts, channel, taxExemption }
       const { totalMinor } = charged({ ...bought, lines: withShares(lines, discounts) }, charges)
       const payments = [tenderOf(visit, totalMinor, venue.currency)]

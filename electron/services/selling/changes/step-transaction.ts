@@ -9,6 +9,7 @@ import type { Order, Payment, StepId } from '#shared/orders/order'
 import { withMethodsCopied } from '#shared/orders/own-methods'
 import { takesApproval } from '#shared/orders/steps'
 import { withCashRounded } from '#shared/selling/cash'
+import { shopSeller } from '#shared/shop/seller'
 import { givenBetween } from '#shared/users/approvals'
 import type { Compare, KeyValue, Txn } from '../../../cluster/etcd/model'
 import { get, packed, put, unchanged } from '../../../cluster/etcd/txn'
@@ -91,7 +92,9 @@ export async function planned(
   const change = { before: before.order, after: { ...rounded, operations }, operationId }
   // What customers pay by themselves is in no cashier's shift.
   const { shift, other } =
-    by.username === windowSeller ? {} : await shiftOfStep(options, sequences, step, change)
+    by.username === windowSeller || by.username === shopSeller
+      ? {}
+      : await shiftOfStep(options, sequences, step, change)
   const lastAt = arrivals.sort((one, other) => Date.parse(one) - Date.parse(other)).at(-1)
   const tookAdmitted = lastAt &&
     approval.approvedBy && { approvedBy: approval.approvedBy, ...(alone && { isAlone: true }), lastAt }

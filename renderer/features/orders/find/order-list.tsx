@@ -164,7 +164,7 @@ function Row({ row }: { row: OrderRow }) {
         )}
       </td>
       <td className={classes(cell, 'truncate text-ink-soft narrow:hidden')}>
-        {originOf(row).till ? ordersText.soldAt(sellerName, terminalId) : sellerName}
+        {originOf(row).till && !row.isOnline ? ordersText.soldAt(sellerName, terminalId) : sellerName}
       </td>
       <td className={classes(cell, 'text-right')}>
         <span className="block text-label">

@@ -10,6 +10,7 @@ import type { OrderStep } from '#shared/orders/order'
 import { keptLines } from '#shared/orders/order-rules'
 import { dueWay } from '#shared/orders/payment-methods'
 import { replacesFailed } from '#shared/orders/stripe-refunds'
+import { shopSeller } from '#shared/shop/seller'
 import { placesInWords } from '../../../sale/rules/row-seats'
 import { useEvents } from '../../../stores/events'
 import { useUser } from '../../../stores/session'
@@ -166,7 +167,7 @@ export function ChangedElsewhere({ view: { order, people } }: { view: OrderView 
     <Callout
       tone="warn"
       title={
-        by === windowSeller
+        by === windowSeller || by === shopSeller
           ? ordersText.changedByCustomer(what)
           : ordersText.changedElsewhere(what, people[by] ?? by, terminalId)
       }

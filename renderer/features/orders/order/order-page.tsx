@@ -6,6 +6,7 @@ import { depositedMinor } from '#shared/orders/deposits'
 import { originOf } from '#shared/orders/elsewhere'
 import type { OrderView } from '#shared/orders/find-orders'
 import { dueBackMinor, keptLines, madeAt, nameOn } from '#shared/orders/order-rules'
+import { shopSeller } from '#shared/shop/seller'
 import { Slot } from '../../../declared/slot'
 import { followFeed } from '../../../stores/follow-feed'
 import { useOrderMail } from '../../../stores/mail'
@@ -188,7 +189,9 @@ function OrderHead({ view: { order, buyer } }: { view: OrderView }) {
             {(originOf(order).hasTime ? dayAndTime : dayName)(madeAt(order), now, timeZone)}
           </time>
           {' · '}
-          {originOf(order).till ? ordersText.by(sellerName, terminalId) : sellerName}
+          {originOf(order).till && order.seller !== shopSeller
+            ? ordersText.by(sellerName, terminalId)
+            : sellerName}
           {order.splitFrom && ` · ${ordersText.change.splitFrom(order.splitFrom)}`}
         </p>
       </div>

@@ -7,6 +7,7 @@ import type { TicketLine } from '#shared/orders/order'
 import { isSomething } from '#shared/orders/order-rules'
 import { dueWay } from '#shared/orders/payment-methods'
 import { isFailedRefund } from '#shared/orders/stripe-refunds'
+import { shopSeller } from '#shared/shop/seller'
 import { useTimeZone } from '../../../stores/terminal'
 import { Dot, type Tone } from '../../../ui/chip'
 import { clockTime, dayAndTime, dayKey, dayName } from '../../../ui/dates'
@@ -81,7 +82,8 @@ function titleOf(
 }
 
 /** When a till recovers or releases an order automatically, it acts under its own id. */
-function whoOf({ what, who, terminalId }: TimelineItem, { hosts = {} }: OrderView): string {
+function whoOf({ what, who, terminalId }: TimelineItem, { hosts = {}, order }: OrderView): string {
+  if (order.seller === shopSeller && (who === shopSeller || who === order.sellerName)) return order.sellerName
   const till = hosts[terminalId ?? ''] ?? terminalId
   if (who === terminalId || who === till)
     return what === 'brought-back' ? ordersText.recoveredByItself : ordersText.byItself

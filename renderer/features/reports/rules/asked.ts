@@ -5,7 +5,7 @@ import { daysOf, type NamedPeriod, namedPeriods, type ReportPeriod } from './day
 /** The filter fields that appear in the URL under their own names. */
 const parts = [
   ...(['productionId', 'eventId', 'eventType', 'currency', 'seller', 'terminalId', 'method'] as const),
-  ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra'] as const),
+  ...(['ticket', 'priceKey', 'weekday', 'hour', 'extra', 'channel'] as const),
   ...(['zone', 'priceName', 'playsOn', 'seat'] as const),
 ]
 type ReportFilterKey = (typeof parts)[number]

@@ -12,6 +12,7 @@ export function narrowedTo(
   const { seller, terminalId, method, extra, priceKey, weekday, hour, zone, priceName, playsOn, seat } = asked
   return [
     seller !== undefined && text.seller(seller),
+    asked.channel !== undefined && text.channel(asked.channel),
     terminalId !== undefined && text.terminal(terminalId),
     method !== undefined && text.method(method),
     extra !== undefined && text.extra(extra),

@@ -98,6 +98,11 @@ export const reportTitles: Catalogue['exportText']['tables']['reports'] = {
     question: 'Wer verkauft wie viel?',
     about: takenAbout,
   },
+  'by-channel': {
+    sheet: 'Nach Verkaufsweg',
+    question: 'Wo werden die Karten gekauft?',
+    about: takenAbout,
+  },
   'by-terminal': {
     sheet: 'Nach Kasse',
     question: 'Wie viel nimmt jede Kasse ein?',

@@ -50,6 +50,12 @@ export const viewsText: Catalogue['viewsText'] = {
       about: 'Verkäufe und Umtausche nach Wochentag und Stunde, ohne Erstattungen und importierte Verkäufe.',
       words: 'Stoßzeiten',
     },
+    'by-channel': {
+      title: 'Verkäufe nach Verkaufsweg',
+      option: 'Verkaufsweg',
+      about: 'Erstattungen und Umtausch zählen zu dem Verkaufsweg, auf dem der Auftrag entstand.',
+      words: 'Kanal online Internet Kiosk API',
+    },
     'by-seller': {
       title: 'Verkäufe nach Personal',
       option: 'Personal',

@@ -96,6 +96,11 @@ export const reportTitles = {
     question: 'Who sells how much?',
     about: takenAbout,
   },
+  'by-channel': {
+    sheet: 'By channel',
+    question: 'Where are tickets bought?',
+    about: takenAbout,
+  },
   'by-terminal': {
     sheet: 'By terminal',
     question: 'How much does each till take?',

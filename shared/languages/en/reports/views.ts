@@ -69,6 +69,12 @@ export const viewsText = {
       about: 'Sales and exchanges, excluding refunds and imported sales.',
       words: 'busy hours',
     }),
+    'by-channel': page({
+      title: 'Sales by channel',
+      option: 'Channel',
+      about: 'Refunds and exchanges count in the channel where the order was made.',
+      words: 'online internet web kiosk counter API',
+    }),
     'by-seller': page({
       title: 'Sales by cashier',
       option: 'Cashier',

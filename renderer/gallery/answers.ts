@@ -2,6 +2,7 @@ import { usualAudienceRules } from '#shared/audience/audience'
 import { usualRegion } from '#shared/base/region'
 import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
+import { usualShopSettings } from '#shared/shop/settings'
 import { exampleHistory } from '../features/cluster/example-history'
 import { leader, topologyOf } from '../features/computers/example-topologies'
 import { doorAnswers } from '../features/door/example-answers'
@@ -50,6 +51,7 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
       })),
     'payments.state': noPayments,
     'payments.check': {},
+    'onlineShop.state': { settings: usualShopSettings },
     'audienceDesk.left': { orders: [] },
     'cardTerminal.unconfirmed': { refunds: [] },
     ...answers,

@@ -15,6 +15,7 @@ function whileShown<State>(open: (signal: AbortSignal) => Promise<AsyncIterable<
 export const useBackups = whileShown(signal => terminal.backups.state(undefined, { signal }))
 export const useHalls = whileShown(signal => terminal.halls.list(undefined, { signal }))
 export const useVenueServer = whileShown(signal => terminal.venueServer.state(undefined, { signal }))
+export const useOnlineShop = whileShown(signal => terminal.onlineShop.state(undefined, { signal }))
 export const useInvitations = whileShown(signal => terminal.invitations.state(undefined, { signal }))
 export const useOutbox = whileShown(signal => terminal.mail.outbox({}, { signal }))
 export const useIntegrityCheck = whileShown(signal => terminal.integrityCheck.state(undefined, { signal }))

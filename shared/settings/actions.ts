@@ -7,6 +7,7 @@ import { article } from '../codes/goods-contract'
 import { ownMethod } from '../orders/own-methods'
 import { storedPrinter } from '../paper/printer'
 import { systemPrinterSettings } from '../paper/system-printer'
+import { accessCode } from '../shop/settings'
 import { productionCharges, sellingSettings, venueSettings } from './contract'
 
 const folder = z.object({ folder: text.nullable() })
@@ -56,6 +57,9 @@ export const venueActions = {
   'picture-set': z.object({ productionId: text, hash: text.nullable() }),
   'mail-server-set': z.object({ host: text.nullable() }),
   'shop-set': z.object({ terminalId: text.nullable(), address: text.nullable() }),
+  /** The code itself is a secret. */
+  'access-code-added': accessCode.omit({ code: true }),
+  'access-code-removed': accessCode.omit({ code: true }),
   'stripe-account-set': z.object({ accountId: text.nullable() }),
   /** The key itself is stored only on the till. */
   'stripe-key-saved': z.object({}),

@@ -45,6 +45,7 @@ export const accessCode = z.object({
   productionIds: z.array(id).max(200),
 })
 export type AccessCode = z.infer<typeof accessCode>
+export const accessCodesAtMost = 200
 
 /** Codes match regardless of case, spaces and hyphens. */
 export const plainCode = (typed: string): string =>
@@ -52,3 +53,11 @@ export const plainCode = (typed: string): string =>
     .normalize('NFKC')
     .toUpperCase()
     .replace(/[\s\p{Pd}]/gu, '')
+
+/** Why a new code cannot be added to these. A short code could be guessed. */
+export function codeProblem({ code, opensAt, priceTypes }: AccessCode, others: readonly AccessCode[]) {
+  if (plainCode(code).length < 6 || code.length > 40) return 'length'
+  if (others.some(other => plainCode(other.code) === plainCode(code))) return 'taken'
+  if (others.length >= accessCodesAtMost) return 'too-many'
+  return opensAt || priceTypes.length > 0 ? undefined : 'no-effect'
+}

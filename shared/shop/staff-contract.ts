@@ -1,9 +1,10 @@
 import { eventIterator } from '@orpc/contract'
 import { z } from 'zod'
 import { serverProblem } from '../api/server-contract'
+import { id } from '../base/ids'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { shopSettings } from './settings'
+import { accessCode, shopSettings } from './settings'
 
 /** All but `settings` describes this till's listener, so it is absent on the other tills. */
 const state = z.looseObject({
@@ -37,6 +38,14 @@ const addressFinding = z.enum([
 ])
 export type AddressFinding = z.infer<typeof addressFinding>
 
+const setup = z.looseObject({
+  /** The till that serves the shop. */
+  till: z.looseObject({ name: z.string(), isRunning: z.boolean() }).optional(),
+  missing: z.array(z.enum(['stripe', 'email', 'legal', 'address'])),
+  accessCodes: z.array(accessCode),
+})
+export type OnlineShopSetup = z.infer<typeof setup>
+
 /** The manager's side of the online shop. */
 export const onlineShopContract = {
   state: reads('cashier').output(eventIterator(state)),
@@ -44,6 +53,17 @@ export const onlineShopContract = {
   set: writes('manager')
     .input(z.strictObject({ seen: shopSettings, wanted: shopSettings.strict() }))
     .output(state)
+    .errors(refusing('EDITED_MEANWHILE')),
+  setup: reads('manager').output(setup),
+  /** The code must pass `codeProblem`. */
+  addCode: writes('manager')
+    .input(z.strictObject({ operationId: id, wanted: accessCode.strict() }))
+    .output(z.looseObject({}))
+    .errors(refusing('EDITED_MEANWHILE')),
+  /** Visitors who have entered the code lose its benefits at once, but keep their baskets. */
+  removeCode: writes('manager')
+    .input(z.strictObject({ code: accessCode.shape.code }))
+    .output(z.looseObject({}))
     .errors(refusing('EDITED_MEANWHILE')),
   /** Opens the saved public address from this till, for up to ten seconds. `detail` is an error code or an HTTP status. */
   test: reads('manager').output(z.looseObject({ finding: addressFinding, detail: z.string().optional() })),

@@ -23,7 +23,7 @@ import { ownMethod } from '#shared/orders/own-methods'
 import { packRules } from '#shared/packs/pack'
 import { targets } from '#shared/reports/targets'
 import { chargesByProduction, fee, isItemised, tax } from '#shared/selling/charges'
-import { accessCode, shopSettings } from '#shared/shop/settings'
+import { accessCode, accessCodesAtMost, shopSettings } from '#shared/shop/settings'
 import { stripeTrouble } from '#shared/stripe/stripe'
 import { offerMinutes } from '#shared/waiting/entry'
 import { type Aggregate, aggregate, type Format } from './aggregate'
@@ -340,13 +340,17 @@ export const config = {
     since: '0.12.0',
     version: formatVersions.entries,
   }),
-  accessCodes: setting('access-codes', z.looseObject({ accessCodes: z.array(accessCode.loose()).max(200) }), {
-    secrets: ['accessCodes'],
-    training: 'none',
-    comesBack: 'alone',
-    since: '0.12.0',
-    version: formatVersions.entries,
-  }),
+  accessCodes: setting(
+    'access-codes',
+    z.looseObject({ accessCodes: z.array(accessCode.loose()).max(accessCodesAtMost) }),
+    {
+      secrets: ['accessCodes'],
+      training: 'none',
+      comesBack: 'alone',
+      since: '0.12.0',
+      version: formatVersions.entries,
+    },
+  ),
   branding: setting('branding', branding.loose(), {
     secrets: [],
     training: 'none',

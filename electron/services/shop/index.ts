@@ -5,6 +5,7 @@ import { onceSwitchedOn, type SettingsService } from '../settings'
 import { manageShop, type OpenShopSite } from './management'
 import type { ShopParts } from './parts'
 import type { ShopService } from './service'
+import { createSetup } from './setup'
 
 export { discreet } from './discreet'
 export type { OpenShopSite } from './management'
@@ -27,9 +28,16 @@ export const shopCapability = capability({
         })
       return opening
     }
-    return { shop, onlineShop: terminal.running.add(manageShop(terminal)) }
+    return { shop, onlineShop: terminal.running.add(manageShop(terminal)), shopSetup: createSetup(terminal) }
   },
-  routes: ({ onlineShop: { state, set, test, open }, settings }): Routes<'onlineShop'> => ({
-    onlineShop: { state, test, open, set: onceSwitchedOn(settings, set, 'entries') },
+  routes: ({ onlineShop: { state, set, test, open }, shopSetup, settings }): Routes<'onlineShop'> => ({
+    onlineShop: {
+      ...shopSetup,
+      state,
+      test,
+      open,
+      set: onceSwitchedOn(settings, set, 'entries'),
+      addCode: onceSwitchedOn(settings, shopSetup.addCode, 'entries'),
+    },
   }),
 })

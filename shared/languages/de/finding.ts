@@ -66,6 +66,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   access: 'Zertifikat, Verbindung',
   users: 'Personal, Mitarbeiter, Rollen, neuer Benutzer, Passwort zurücksetzen',
   programs: 'API-Schlüssel, Webseite, Webshop, Schnittstelle',
+  onlineShop: 'online verkaufen, Internet, Webshop, Website, Zugangscode, Vorverkauf, Cloudflare',
   stripe: 'Online-Zahlung, Zahlungslink, Kartenzahlung, Anfechtung, Rückbuchung',
   salesQuery: 'SQL',
   logs: 'Logs, Fehler, Diagnose',

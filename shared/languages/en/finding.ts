@@ -67,6 +67,7 @@ export const otherWordsText = {
   access: 'certificate, connection',
   users: 'staff, cashiers, roles, add, new user, reset password',
   programs: 'API key, website, web shop, integration',
+  onlineShop: 'sell online, internet, web shop, website, access code, presale, priority booking, Cloudflare',
   stripe: 'online payment, payment link, pay by link, card payments, dispute, chargeback',
   salesQuery: 'SQL',
   logs: 'errors, diagnosis',

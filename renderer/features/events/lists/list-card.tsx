@@ -9,6 +9,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { Kbd } from '../../../ui/kbd'
 import { listsText } from '../../../ui/text/later'
 import { useAction } from '../../../ui/use-action'
+import { useSellOnline } from '../../online-shop/use-sell-online'
 import { keyAt, ruleOf } from '../price-kinds'
 import { EntryForm } from './entry-form'
 
@@ -28,6 +29,7 @@ export function ListCard({ list, entries, reload }: ListCardProps) {
   const { state, run } = useAction(async (change: ListChange) => {
     await terminal.events.editList({ list, change }).finally(reload)
   })
+  const online = useSellOnline()
   /** Moving or renaming a row remounts it, so its button loses the focus. */
   const focus = (position: number, button: string) =>
     requestAnimationFrame(() =>
@@ -45,6 +47,7 @@ export function ListCard({ list, entries, reload }: ListCardProps) {
         <p className="text-ink-soft">{text.about[list]}</p>
         <EntryForm {...{ list, entries, state }} send={run} />
         <FailureCallout state={state} />
+        <FailureCallout state={online.state} />
       </div>
       {entries.length === 0 && <p className="p-4 text-ink-soft">{text.empty}</p>}
       <ol ref={rows} aria-label={text.names[list]} className="min-h-0 divide-y divide-line overflow-y-auto">
@@ -77,6 +80,7 @@ export function ListCard({ list, entries, reload }: ListCardProps) {
               <span className="mr-2 shrink-0 text-ink-faint text-meta">
                 {entry.events > 0 && text.used(entry.events)}
               </span>
+              {entry.priceType && <div className="w-32 shrink-0">{online.boxOf(entry.priceType)}</div>}
               <IconButton name="edit" label={text.edit(entry.name)} onClick={() => setSeen(entry)}>
                 <Pencil size={16} aria-hidden />
               </IconButton>

@@ -4,7 +4,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { secondLine } from '../drivers/second-line'
 import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { byTouch } from '../hosts'
+import { byTouch, inSoak } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 import { demoPassword } from '../pages/sign-in-page'
 
@@ -108,7 +108,7 @@ test(
 
 test(
   'a customer without an account changes the date, reserves by name, then signs in and cancels',
-  byTouch(),
+  byTouch(inSoak),
   async ({ startTill }) => {
     const { page, close, linkTo } = await openPhone(await startTill({ demo: true, nodes: 1 }))
     const phone = new AudiencePage(page)

@@ -93,10 +93,8 @@ export function createBoxOffice(parts: KioskDependencies, visit: Visit, shop: ()
           return { isOwn: order.buyer === buyer }
         const { selling } = await parts.unattended()
         const step = { orderId: order.orderId, operationId: newId(), buyer }
-        await confirmByMail(
-          parts,
-          await onceSwitchedOn(parts.settings, selling.adoptReservation)(sellerOf(parts), step),
-        )
+        const adopt = onceSwitchedOn(parts.settings, selling.adoptReservation)
+        await confirmByMail(parts, await adopt(sellerOf(parts), step))
         return { isOwn: true }
       }),
 

@@ -32,7 +32,6 @@ interface WithBasketProps {
 export function WithBasket({ top, types = [], warning, needsRoom = true, children }: WithBasketProps) {
   const basket = useVisit(state => state.basket)
   const [isFolded, setFolded] = useState(needsRoom)
-  const hasChosen = basket?.lines.some(({ eventId }) => eventId === types[0]?.eventId)
   useLayoutEffect(() => setFolded(needsRoom), [needsRoom])
   return (
     <div className="flex min-h-0 grow flex-col md:landscape:flex-row">
@@ -42,7 +41,7 @@ export function WithBasket({ top, types = [], warning, needsRoom = true, childre
           aria-label={text.basket.title}
           className="flex max-h-[52%] shrink-0 flex-col gap-2 overflow-y-auto border-line border-t bg-surface p-3 shadow-floating sm:gap-3 sm:p-4 md:landscape:max-h-none md:landscape:w-84 md:landscape:border-t-0 md:landscape:border-l"
         >
-          <div className={classes('empty:hidden', hasChosen && 'max-sm:hidden')}>{top}</div>
+          <div className={basket ? 'empty:hidden max-sm:hidden' : ''}>{top}</div>
           {basket && (
             <>
               <div

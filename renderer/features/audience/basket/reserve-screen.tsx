@@ -14,14 +14,19 @@ import { money, text } from '../words'
 /** Asks who a reservation is for. The address is optional in the foyer, where typing is slow and a queue may be waiting. */
 export function ReserveScreen({ basket }: { basket: CustomerBasket }) {
   const { at, sendsMail } = useWelcome()
-  const [name, setName] = useState('')
-  const [email, setEmail] = useState('')
+  const [draft, setDraft] = useState({ name: '', email: '' })
+  const { name, email } = draft
   const hasEmail = sendsMail && (at === 'network' || email.trim() !== '')
   const { problems, submit } = useChecked(
     () => problemsIn({ name: !name.trim() && text.problems.name, email: hasEmail && emailProblem(email) }),
     () => reserve({ name, ...(hasEmail && { email }) }),
   )
+  const field = (name: keyof typeof draft) => {
+    const onValue = (value: string) => setDraft({ ...draft, [name]: value })
+    return { name, value: draft[name], error: problems[name], onValue }
+  }
   const say = text.reserving
+  const emailLabel = at === 'foyer' ? say.optionalEmail : text.account.email
   return (
     <Sheet>
       <div className="flex items-start gap-3">
@@ -30,26 +35,8 @@ export function ReserveScreen({ basket }: { basket: CustomerBasket }) {
       </div>
       <Columns>
         <Form title={say.who} does={text.basket.reserve} form={{ submit }}>
-          <Field
-            label={text.account.lastOrFullName}
-            name="name"
-            autoComplete="name"
-            maxLength={80}
-            value={name}
-            onValue={setName}
-            error={problems.name}
-          />
-          {sendsMail && (
-            <Field
-              label={at === 'foyer' ? say.optionalEmail : text.account.email}
-              hint={say.emailHint}
-              name="email"
-              {...emailField}
-              value={email}
-              onValue={setEmail}
-              error={problems.email}
-            />
-          )}
+          <Field label={text.account.lastOrFullName} autoComplete="name" maxLength={80} {...field('name')} />
+          {sendsMail && <Field label={emailLabel} hint={say.emailHint} {...emailField} {...field('email')} />}
         </Form>
         <section aria-label={text.basket.title} className={`${cardLook} grid gap-3 p-4`}>
           <ByEvent lines={basket.lines}>{placeOf}</ByEvent>

@@ -1,18 +1,26 @@
-import type { Locator, Page } from '@playwright/test'
+import { createORPCClient } from '@orpc/client'
+import { RPCLink } from '@orpc/client/fetch'
+import type { Locator, Page, TestDetails } from '@playwright/test'
 import type { TerminalClient } from '#shared/contract/index'
+import type { ShopClient } from '#shared/shop/contract'
+import { shopPaths, visitHeader } from '#shared/shop/paths'
 import { readRunning } from '../../electron/cluster/data-folder/index'
 import { openWindow } from '../../electron/tools/testing/window'
 import { temporaryDataDir } from '../drivers/till'
 import { test as base, expect } from '../fixtures'
+import { onlyIn } from '../hosts'
 import { demoPassword } from '../pages/sign-in-page'
 
-interface Shop {
+export interface Shop {
   url: string
   /** An admin's connection to the till. */
   staff: TerminalClient
 }
 
-/** For tests in the browser host. A worker's tests share one demo venue, and each has a phone of its own. */
+export const inBrowser = (details: TestDetails) =>
+  onlyIn('browser', 'customers open the shop in a browser', details)
+
+/** A worker's tests share one demo venue, and each has a phone of its own. */
 export const test = base.extend<{ phone: Page }, { shop: Shop }>({
   shop: [
     async ({ launch, demoFolder }, use) => {
@@ -53,3 +61,11 @@ export async function byKeyboard(control: Locator, key = 'Enter'): Promise<void>
   await expect(control).toBeFocused()
   await keyboard.press(key)
 }
+
+/** Calls the shop without a page, as the visitor with this key. */
+export const visitor = (url: string, key: string = crypto.randomUUID()): ShopClient =>
+  createORPCClient(new RPCLink({ url: url + shopPaths.calls, headers: { [visitHeader]: key } }))
+
+export const heading = (page: Page) => page.getByRole('heading', { level: 1 })
+export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
+export const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name })

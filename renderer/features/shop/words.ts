@@ -47,10 +47,12 @@ export const dayOf = (instant: string) =>
 /** `Fri 4 Dec 2026, 19:30` */
 export const momentOf = (instant: string) => `${dayOf(instant)}, ${timeOf(instant)}`
 
+export const unbroken = (phrase: string) => phrase.replaceAll(' ', '\u00a0')
+
 /** `Stalls · Row F, seat 9`, or the name of a standing ticket. */
 export function placeOf(ticket: Pick<CustomerTicket, 'areaName' | 'placeLabel' | 'ticketName'>): string {
   const seat = seatOf(ticket.placeLabel)
   return seat
-    ? `${named(ticket.areaName)} · ${words.placeText.inRow(seat.row, seat.seat, 1)}`
+    ? `${named(ticket.areaName)} · ${unbroken(words.placeText.inRow(seat.row, seat.seat, 1))}`
     : named(ticket.ticketName)
 }

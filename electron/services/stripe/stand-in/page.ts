@@ -39,7 +39,7 @@ const wordings = {
 type Words = typeof wordings.en
 
 const style = `:root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
-  main { max-width: 28rem; margin: auto; padding: 0.5rem; overflow-wrap: anywhere }
+  main { max-width: 28rem; margin: auto; padding: 0.5rem; overflow-wrap: anywhere } a { display: block; padding: 0.5rem; text-align: center; color: inherit }
   header { padding: 0 1rem; border: 2px dashed; border-radius: 0.5rem }
   h1 { font-size: 1.5rem } table { width: 100%; margin: 1rem 0; border-collapse: collapse }
   th, td { padding: 0.5rem 0; text-align: left; vertical-align: top } tbody th { font-weight: normal }

@@ -12,10 +12,7 @@ export function Footer() {
   const contacts = [
     [phone, `tel:${phone?.replace(/\(0\)|[^\d+]/g, '')}`],
     [email, `mailto:${email}`],
-    [
-      website?.replace(/^https?:\/\/|\/$/g, ''),
-      /^https?:\/\//.test(website ?? '') ? website : `https://${website}`,
-    ],
+    [website?.replace(/^https?:\/\/|\/$/g, ''), website],
   ]
   const pages = [
     [text.find.title, shopPaths.findTickets],

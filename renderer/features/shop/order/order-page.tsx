@@ -59,11 +59,8 @@ export default function OrderPage({ token }: { token: string }) {
   const { currency, payUrl } = order
   const kiosk = words.guestText
   const hasTickets = payment === 'paid' && comingIn(order).length > 0
-  const amounts = [
-    [text.checkout.donation, order.donatedMinor],
-    [kiosk.order.givenBack, order.givenBackMinor],
-    [kiosk.order.otherDate, order.otherDateMinor],
-  ] as const
+  const row = (label: string, minor = 0) =>
+    minor > 0 && <Amount label={label}>{money(minor, currency)}</Amount>
   return (
     <div className="mx-auto grid w-full max-w-150 gap-4">
       <div className="grid justify-items-center gap-2 py-2 text-center">
@@ -114,16 +111,12 @@ export default function OrderPage({ token }: { token: string }) {
       ))}
       <div className={`${cardLook} grid gap-1 p-4`}>
         <h2 className="text-ink-soft">{say.number(order.number)}</h2>
+        {row(text.checkout.donation, order.donatedMinor)}
         <Amount label={kiosk.basket.total} className="text-title">
           {money(order.totalMinor, currency)}
         </Amount>
-        {amounts.map(([label, minor]) =>
-          minor ? (
-            <Amount key={label} label={label}>
-              {money(minor, currency)}
-            </Amount>
-          ) : null,
-        )}
+        {row(kiosk.order.givenBack, order.givenBackMinor)}
+        {row(kiosk.order.otherDate, order.otherDateMinor)}
       </div>
     </div>
   )

@@ -10,7 +10,7 @@ import { shop } from '../state/client'
 import { useLoaded } from '../state/use-loaded'
 import { useVenue } from '../state/venue'
 import { enterCode, useVisit } from '../state/visit'
-import { dateOf, momentOf, money, named, text, timeOf, words } from '../words'
+import { dateOf, momentOf, money, named, text, timeOf, unbroken, words } from '../words'
 import { Picture } from './picture'
 
 const datesAtFirst = 8
@@ -77,7 +77,7 @@ function DateRow({ performance, usualName }: { performance: ShopPerformance; usu
   const isInBasket = useVisit(state => state.basket?.lines.some(line => line.eventId === eventId))
   const problem = isInBasket ? undefined : whyNot(performance)
   const action = isInBasket ? text.basket.change : text.dates.book
-  const price = fromMinor && words.guestText.programme.from(money(fromMinor, currency, 'short'))
+  const price = fromMinor && unbroken(words.guestText.programme.from(money(fromMinor, currency, 'short')))
   return (
     <li className="relative flex items-center gap-3 p-3">
       <p

@@ -121,6 +121,12 @@ test(
 
 test('a basket can be extended once, and losing it keeps the form', soak, async ({ phone }) => {
   const same = await checkOut(phone)
+  // Whether a seat can be given back depends on its neighbours, so these are standing tickets.
+  const gig = { eventId: 'night-freight-2', priceType: 'adult', count: 2 }
+  const [type] = (await same.performance({ eventId: gig.eventId })).seats.ticketTypes
+  await same.choose({ wanted: [{ pick: 'any', ticketType: type?.type ?? '', ...gig }] })
+  await phone.reload()
+  await expect(button(phone, /^Remove /)).toHaveCount(2)
   async function nearlyRunOut() {
     const nowMs = await phone.evaluate(() => Date.now())
     await phone.clock.setSystemTime(nowMs + ((await same.visit({})).basket?.deadlineInMs ?? 0) - 60_000)
@@ -133,13 +139,13 @@ test('a basket can be extended once, and losing it keeps the form', soak, async 
   await expect(button(phone, 'Get more time')).toBeHidden()
 
   await same.choose({ wanted: [] })
-  await button(phone, 'Pay €64.00').click()
+  await button(phone, /^Pay €/).click()
   await button(phone, 'Get these tickets again').click()
   await expect(phone.getByLabel('Full name')).toHaveValue('Nora Keane')
   await button(phone, /^Remove /)
     .first()
     .click()
-  await expect(button(phone, 'Pay €32.00')).toBeVisible()
+  await expect(button(phone, /^Remove /)).toHaveCount(1)
 })
 
 test(

@@ -10,6 +10,7 @@ import { Message, ToProgramme } from '../parts/pending'
 import { Problem } from '../parts/problem'
 import { shop } from '../state/client'
 import { useLoaded } from '../state/use-loaded'
+import { useVenue } from '../state/venue'
 import { useVisit } from '../state/visit'
 import { money, named, text, words } from '../words'
 import { BasketLines } from './basket-lines'
@@ -34,7 +35,9 @@ export function CheckoutPage() {
 }
 
 function Checkout({ basket }: { basket: CustomerBasket }) {
-  const { codes, donationMinor } = useDraft()
+  const { codes, donationMinor: chosenMinor } = useDraft()
+  // The venue may have changed its amounts since the customer chose one.
+  const donationMinor = useVenue().donationsMinor.includes(chosenMinor) ? chosenMinor : 0
   const extras = { orderId: basket.orderId, codes, donationMinor }
   const key = JSON.stringify([extras, basket.lines])
   const { value, failure, reload } = useLoaded(key, async () => ({ key, bill: await shop.quote(extras) }))

@@ -44,8 +44,8 @@ export function DetailsForm({
   }
   const shown = isChecked ? problems : undefined
 
-  async function pay({ totalMinor, cardMinor }: ShopOutput<'quote'>) {
-    const { name, email, codes, donationMinor, wantsNewsletter } = draft
+  async function pay({ totalMinor, cardMinor, donationMinor }: ShopOutput<'quote'>) {
+    const { name, email, codes, wantsNewsletter } = draft
     try {
       const { token, payUrl } = await shop.pay({
         name,

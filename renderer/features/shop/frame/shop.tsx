@@ -20,16 +20,16 @@ import { WaitingRoom } from './waiting-room'
 const PerformancePage = lazy(() => import('../seats/performance-page'))
 const OrderPage = lazy(() => import('../order/order-page'))
 
+// Wouter announces each navigation. After the back button, the browser restores the scroll position itself.
+for (const type of ['pushState', 'replaceState']) addEventListener(type, () => scrollTo(0, 0))
+
 /** The shop's root component. It renders again when the language changes. */
 export function Shop() {
   const { venue, language } = useShop()
   const [path] = useLocation()
   const [, seatsOf] = useRoute<{ id: string }>(shopPaths.performance(':id'))
   // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts afresh
-  useEffect(() => {
-    tell(undefined)
-    scrollTo(0, 0)
-  }, [path])
+  useEffect(() => tell(undefined), [path])
   if (!language) return null
   if (!venue)
     return (

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { ShopProduction } from '#shared/shop/contract'
+import type { ShopOutput, ShopProduction } from '#shared/shop/contract'
 import { shopPaths } from '#shared/shop/paths'
 import { cardLook, Field, Title } from '../parts/controls'
 import { Pending } from '../parts/pending'
@@ -15,8 +15,14 @@ const searchFrom = 9
 
 const plain = (typed: string) => typed.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
 
+/** Shown at once when the customer comes back, so that they keep their place in the list. */
+let lastLoaded: ShopOutput<'programme'> | undefined
+
 export function ProgrammePage() {
-  const { value, failure } = useLoaded('', () => shop.programme({}))
+  const { value = lastLoaded, failure } = useLoaded('', async () => {
+    lastLoaded = await shop.programme({})
+    return lastLoaded
+  })
   const [search, setSearch] = useState('')
   if (!value) return <Pending failure={failure} />
   const say = words.guestText.programme

@@ -192,6 +192,7 @@ const capabilityOrder = {
   'renderer/features': [
     ...[
       'settings',
+      'branding',
       'users',
       'halls',
       'codes',

@@ -3,6 +3,7 @@ import { usualRegion } from '#shared/base/region'
 import { usualAccounts } from '#shared/reports/accounts'
 import type { ReportQuestion } from '#shared/reports/contract'
 import { usualShopSettings } from '#shared/shop/settings'
+import { exampleBranding, examplePicture } from '../features/branding/examples'
 import { exampleHistory } from '../features/cluster/example-history'
 import { leader, topologyOf } from '../features/computers/example-topologies'
 import { doorAnswers } from '../features/door/example-answers'
@@ -64,6 +65,9 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
     'cluster.history': exampleHistory(answers['cluster.health']),
     'donors.of': { totals: [], declarations: [] },
     'donors.wording': { text: '', signer: '' },
+    'branding.read': exampleBranding,
+    'branding.picture': examplePicture,
+    'audience.picture': examplePicture,
     'backups.drives': { drives: [] },
     'mail.server': { server: null },
     'mail.outbox': { hasServer: true, messages: [], count: 0 },

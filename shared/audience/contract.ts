@@ -7,6 +7,8 @@ import { mailAddress } from '../base/mail-address'
 import { amountMinor } from '../base/money'
 import { region } from '../base/region'
 import { venueLanguages } from '../base/venue-languages'
+import { legalPage, pictureHash, venueContact } from '../branding/branding'
+import { pictureAnswer, pictureRequest } from '../branding/contract'
 import { cardProblem, cardStatus } from '../cards/card-terminal'
 import { feedOf, reads, resume, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
@@ -27,6 +29,14 @@ const welcome = z.object({
   venueName: z.string().optional(),
   /** The venue's colour, such as `#1f4fd6`. */
   accent: z.string().optional(),
+  branding: venueContact
+    .extend({
+      logo: pictureHash.optional(),
+      /** The thumbnails of the productions in the programme. */
+      pictures: z.record(z.string(), pictureHash),
+      legalPages: z.array(legalPage),
+    })
+    .optional(),
   /** The name of the till that serves the page. It is shown when something fails, to help staff. */
   deviceName: z.string(),
   timeZone: z.string(),
@@ -231,6 +241,8 @@ const acts = writes('audience')
  */
 export const audienceContract = {
   welcome: looks.output(welcome),
+  picture: looks.input(pictureRequest).output(pictureAnswer),
+  legal: looks.input(z.strictObject({ page: legalPage })).output(z.object({ text: z.string().optional() })),
   /** A live list of all published events that have not ended. */
   events: looks
     .input(z.strictObject({ resume }))

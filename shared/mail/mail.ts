@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { mailAddress } from '../base/mail-address'
+import { pictureHash } from '../branding/branding'
 import { hasPrintedGift } from '../codes/goods'
 import { instant } from '../events/event'
 import type { Order } from '../orders/order'
@@ -69,13 +70,15 @@ export const mailProgress = z.looseObject({
 })
 
 /**
- * One block of an email: a paragraph, heading, code in large letters, link or table. In a table, every column but the
+ * One block of an email: a paragraph, heading, code in large letters, QR code, link or table. In a table, every column but the
  * first holds figures. All content is plain text, and a link's address comes from `publicLink`.
  */
 export const letterBlock = z.union([
   z.string(),
-  z.object({ heading: z.string() }),
+  z.object({ heading: z.string(), picture: pictureHash.optional() }),
   z.object({ code: z.string() }),
+  /** Shown only in HTML, so the plain text must be complete without it. */
+  z.object({ qr: z.string(), caption: z.string().optional() }),
   z.object({ link: z.string(), label: z.string() }),
   z.object({ head: z.array(z.string()), rows: z.array(z.array(z.string())) }),
 ])

@@ -36,6 +36,7 @@ const unprompted: readonly string[] = [
   'find',
   'wishes',
   'welcome',
+  'picture',
   'rejoin',
   'events',
   'inventory',

@@ -2,9 +2,11 @@ import type { KioskWelcome, KioskVisit as VisitView } from '#shared/audience/con
 import { newId } from '#shared/base/ids'
 import type { Input } from '#shared/contract/service'
 import { audienceRulesOf, settingOf, venueCharges, venueOf } from '../../data/replica'
+import { pictureUrl } from '../branding'
 import { createAccounts, signOut } from './accounts'
 import { openBaskets } from './baskets'
 import { createBoxOffice, type KioskShop } from './box-office'
+import { shownBranding } from './branding'
 import { createCredentials } from './credentials'
 import { devicesAt } from './devices'
 import type { KioskDependencies } from './parts'
@@ -75,6 +77,7 @@ export function createAudience(parts: KioskDependencies) {
       version: parts.auditLog.version ?? '',
       venueName,
       accent: settingOf(replica.state, 'venue')?.accent,
+      branding: shownBranding(parts),
       deviceName: parts.terminalId,
       timeZone,
       businessDayStartsAt,
@@ -116,6 +119,8 @@ export function createAudience(parts: KioskDependencies) {
     ...createBoxOffice(parts, visit, shop),
     ...createReceipts(parts, visit),
     welcome: () => welcome(visit),
+    picture: ({ hash }: Input<'audience', 'picture'>) => pictureUrl(parts, hash),
+    legal: ({ page }: Input<'audience', 'legal'>) => ({ text: settingOf(replica.state, 'branding')?.[page] }),
     events: (_: unknown, signal: Signal) => programme.events(signal),
     search: ({ text }: Input<'audience', 'search'>) => programme.search(text),
     inventory: ({ eventId }: Input<'audience', 'inventory'>, signal: Signal) =>

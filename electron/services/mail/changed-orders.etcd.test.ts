@@ -40,7 +40,7 @@ it('emails reprinted tickets to the buyer, only a warning to a typed address, an
           to,
           subject,
           text: text.replace(/\s+/g, ' '),
-          files: attachments.map(attachment => attachment.mimeType),
+          files: attachments.filter(({ related }) => !related).map(attachment => attachment.mimeType),
         }
       }),
     )

@@ -81,7 +81,7 @@ export const changedOrderWriters = (sources: OrderSources): MailTemplate[] => [
       body: [
         `${text.says(number)} ${isAttached ? text.attached : text.ask}`,
         ...parts.performances(lines),
-        ...(isAttached ? [atDoor] : []),
+        ...(isAttached ? [atDoor, ...parts.doorCodes(order, sources)] : []),
         ...parts.account(order),
       ],
       attachments: async () => (isAttached ? [await sources.pdf({ orderId, what: 'tickets' })] : []),

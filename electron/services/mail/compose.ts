@@ -1,16 +1,20 @@
 import { venueAddress } from '#shared/base/postal-address'
+import { legalPage } from '#shared/branding/branding'
 import { catalogueFor } from '#shared/languages/all'
 import type { EmailBlock } from '#shared/mail/mail'
+import { shopPaths } from '#shared/shop/paths'
 import { publicLink, type ReplicaState, settingOf, shopLink, venueOf } from '../../data/replica'
+import type { Uses } from '../../terminal/uses'
 import { oneLine } from './failures'
 import { asHtml, asText } from './layout'
+import { lookOf } from './look'
 import type { EmailContent } from './outbox'
 import type { Addressee } from './readers'
 
 /** Wraps the email in a greeting and the venue's name and address. */
 export function framed(
   letter: EmailContent,
-  { name, language, region }: Addressee,
+  { language, region, name = letter.name }: Addressee,
   state: ReplicaState,
 ): EmailContent {
   const text = catalogueFor({ language, region }).mailText.letter
@@ -33,10 +37,9 @@ export function keyIn(text: string): string | undefined {
   return encoded && Buffer.from(encoded, 'base64url').toString()
 }
 
-interface ComposeContext {
+interface ComposeContext extends Uses<'connection' | 'replica'> {
   sender: string
   reader: Addressee
-  state: ReplicaState
   nowMs: number
   /** Undefined for a test message. */
   key?: string
@@ -47,7 +50,7 @@ export const tokenIn = (subject: string): string | undefined =>
   /\bunsubscribe[ +]([\w.~-]+)\s*$/i.exec(subject)?.[1]
 
 /** The reason for an email and how to unsubscribe, both in the footer and in headers (RFC 2369, RFC 8058). */
-function unsubscribing({ why, stop }: EmailContent, { sender, reader, state }: ComposeContext) {
+function unsubscribing({ why, stop }: EmailContent, { sender, reader, replica: { state } }: ComposeContext) {
   const foot: EmailBlock[] = why ? [why] : []
   if (!stop) return { foot, headers: {} }
   const text = catalogueFor(reader).mailText.letter
@@ -63,13 +66,28 @@ function unsubscribing({ why, stop }: EmailContent, { sender, reader, state }: C
   }
 }
 
+/** How to reach the box office, and links to the venue's terms and privacy notice. */
+function aboutVenue({ reader, replica: { state } }: ComposeContext): EmailBlock[] {
+  const branding = settingOf(state, 'branding') ?? {}
+  const { phone, email, website, hours } = branding
+  const { legal } = catalogueFor(reader).guestText
+  const links = legalPage.options.flatMap(page => {
+    const link = branding[page] && shopLink(state, shopPaths[page])
+    return link ? [{ link, label: legal[page] }] : []
+  })
+  return [[phone, email, website].filter(Boolean).join('\n'), hours ?? '', ...links].filter(Boolean)
+}
+
 /** The whole message: headers, plain text, HTML and attachments. */
 export async function compose(letter: EmailContent, envelope: ComposeContext): Promise<Buffer> {
-  const { sender, reader, state, nowMs, key } = envelope
-  const { foot, headers } = unsubscribing(letter, envelope)
+  const { sender, reader, replica, nowMs, key } = envelope
+  const { state } = replica
+  const { foot: reasons, headers } = unsubscribing(letter, envelope)
+  const foot = [...aboutVenue(envelope), ...reasons]
   const { default: MailComposer } = await import('nodemailer/lib/mail-composer')
   const { subject, body } = framed(letter, reader, state)
   const attachments = (await letter.attachments?.()) ?? []
+  const { look, embedded } = await lookOf(envelope, body, reader)
   return new MailComposer({
     from: { name: oneLine(venueOf(state)?.name ?? ''), address: sender },
     to: { name: oneLine(reader.name ?? ''), address: reader.address ?? '' },
@@ -79,12 +97,15 @@ export async function compose(letter: EmailContent, envelope: ComposeContext): P
     // Suppress out-of-office replies.
     headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': reader.language, ...headers },
     text: asText([...body, ...foot]),
-    html: asHtml(body, foot, reader.language),
-    attachments: attachments.map(({ fileName, base64, contentType }) => ({
-      ...(contentType && { contentType }),
-      filename: fileName,
-      content: Buffer.from(base64, 'base64'),
-    })),
+    html: asHtml(body, foot, look),
+    attachments: [
+      ...embedded,
+      ...attachments.map(({ fileName, base64, contentType }) => ({
+        ...(contentType && { contentType }),
+        filename: fileName,
+        content: Buffer.from(base64, 'base64'),
+      })),
+    ],
   })
     .compile()
     .build()

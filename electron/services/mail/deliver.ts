@@ -100,7 +100,7 @@ async function attempt(
   if (!reader.address) return { state: 'dropped', problem: { cause: 'no-address' } }
   const letter = await writers.find(({ kind }) => kind === message.kind)?.write(message.data, reader)
   if (!letter) return { state: 'dropped', problem: { cause: 'outdated' } }
-  const envelope = { sender: server.sender, reader, state: replica.state, key: mailKey(message) }
+  const envelope = { sender: server.sender, reader, connection, replica, key: mailKey(message) }
   return courier.smtp.handOver(server, {
     address: reader.address,
     silenceMs: courier.silenceMs,

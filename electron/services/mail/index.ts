@@ -58,7 +58,9 @@ export const mailCapability = capability({
     terminal.cancelling.onRebooked(mailOtherDate(terminal))
     for (const subscribe of [terminal.selling.onDone, terminal.onHostedDone])
       subscribe(mailChangedOrders(terminal))
-    return { mail: createMail({ ...terminal, pdf: terminal.paper.pdf }) }
+    return {
+      mail: createMail({ ...terminal, pdf: terminal.paper.pdf, codedTickets: terminal.paper.codedTickets }),
+    }
   },
   backgroundJobs: ({ mail }) => mail.backgroundJobs,
   routes: ({ mail }): Routes<'mail'> => ({ mail }),

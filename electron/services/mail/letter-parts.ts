@@ -3,16 +3,20 @@ import { windowSeller } from '#shared/audience/seller'
 import { namesIn } from '#shared/base/venue-languages'
 import { calendarOf } from '#shared/events/calendar'
 import type { Event } from '#shared/events/event'
+import { productionOf } from '#shared/events/production-of'
 import { seatOf } from '#shared/halls/place-label'
 import { catalogueFor } from '#shared/languages/all'
 import type { EmailBlock } from '#shared/mail/mail'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
 import type { Order, TicketLine } from '#shared/orders/order'
+import { shopPaths } from '#shared/shop/paths'
+import { shopSeller } from '#shared/shop/seller'
 import { keyspace } from '../../data/keyspace'
-import { keptOf, placeIn, publicLink, settingOf } from '../../data/replica'
+import { keptOf, placeIn, publicLink, settingOf, shopLink } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import type { Uses } from '../../terminal/uses'
-import { collectCode, ensureCollectSecret } from '../orders'
+import { collectCode, ensureCollectSecret, orderToken } from '../orders'
+import type { PrintService } from '../paper'
 import type { MailRecipient } from './outbox'
 
 /** For larger groups, show the number of seats instead of listing them. */
@@ -21,10 +25,10 @@ const seatsListed = 12
 /** Shared building blocks for customer emails. They show each performance's current details. */
 export function letterParts(
   sources: Uses<'connection' | 'replica' | 'clock'>,
-  { language, region, timeZone }: MailRecipient,
+  { language, region, timeZone, isPreview }: MailRecipient,
 ) {
   const { state } = sources.replica
-  const { mailText, guestMailText, placeText, format } = catalogueFor({ language, region })
+  const { mailText, guestMailText, placeText, paperText, format } = catalogueFor({ language, region })
   const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])
   const eventOf = (eventId: string) => state.inventories.get(eventId)?.event?.value
   const moment = (instant: string, dateStyle: 'full' | 'medium' = 'full') =>
@@ -45,18 +49,24 @@ export function letterParts(
     const own = lines.filter(line => line.eventId === eventId)
     const seats = own.length > seatsListed ? [] : [...new Set(own.map(seatIn))]
     const tickets = own.length > 0 ? [mailText.letter.tickets(own.length), ...seats] : []
-    return [{ heading: named(event.name) }, [moment(event.start), placeOf(event).line, ...tickets].join('\n')]
+    const opensAt = event.status !== 'cancelled' && event.doors
+    const doors = opensAt ? [paperText.doors(format.date(opensAt, timeZone, { timeStyle: 'short' }))] : []
+    const picture = settingOf(state, 'branding')?.pictures?.[productionOf(event)]?.small
+    return [
+      { heading: named(event.name), ...(picture && { picture }) },
+      [moment(event.start), ...doors, placeOf(event).line, ...tickets].join('\n'),
+    ]
+  }
+
+  /** A performance's name and date, for a subject. */
+  function title(eventId: string): string {
+    const event = eventOf(eventId)
+    return event ? `${named(event.name)}, ${moment(event.start, 'medium')}` : ''
   }
 
   return {
     moment,
-
-    /** A performance's name and date, for a subject. */
-    title(eventId: string): string {
-      const event = eventOf(eventId)
-      return event ? `${named(event.name)}, ${moment(event.start, 'medium')}` : ''
-    },
-
+    title,
     performance,
 
     /** The performances of these tickets, the earliest first. */
@@ -65,6 +75,25 @@ export function letterParts(
         .flatMap(eventId => eventOf(eventId) ?? [])
         .sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
         .flatMap(({ eventId }) => performance(eventId, lines)),
+
+    /** A QR code for each ticket. The dates of a season card share one. */
+    doorCodes(order: Order, paper: Pick<PrintService, 'codedTickets'>): EmailBlock[] {
+      const tickets = isPreview ? [] : paper.codedTickets(order)
+      const byCode = new Map(tickets.toReversed().map(ticket => [ticket.code, ticket]))
+      const own = tickets.filter(ticket => ticket.code && byCode.get(ticket.code) === ticket)
+      if (own.length > seatsListed) return []
+      return own.map(ticket => {
+        const what = ticket.season?.card ? ticket.season.name : title(ticket.eventId)
+        return { qr: ticket.code, caption: `${what}\n${seatIn(ticket)} · ${named(ticket.priceName)}` }
+      })
+    },
+
+    /** A link to the signed page of an order from the online shop. */
+    orderPage({ seller, orderId }: Order): EmailBlock[] {
+      if (seller !== shopSeller || isPreview) return []
+      const link = shopLink(state, shopPaths.order(orderToken(sources, orderId)))
+      return link ? [{ link, label: mailText.letter.seeOrder }] : []
+    },
 
     /** A link to the account that placed the order at the kiosk. */
     account({ buyer, seller }: Order): EmailBlock[] {
@@ -108,7 +137,8 @@ export function letterParts(
 
     async collectCode(order: Order): Promise<EmailBlock[]> {
       await ensureCollectSecret(sources)
-      return [guestMailText.collectCode, { code: collectCode(sources, order) }]
+      const code = collectCode(sources, order)
+      return [guestMailText.collectCode, { qr: code }, { code }]
     },
 
     /** One attachment per performance, because some calendar apps import only the first entry in a file. */

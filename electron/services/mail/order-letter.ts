@@ -1,19 +1,23 @@
+import { windowSeller } from '#shared/audience/seller'
 import { donatedMinor } from '#shared/codes/goods'
 import type { Service } from '#shared/contract/service'
 import { catalogueFor } from '#shared/languages/all'
 import { mailedPapers } from '#shared/mail/mail'
 import { seatOnPaper } from '#shared/moves/moved-tickets'
 import { restMinor } from '#shared/orders/deposits'
-import { keptLines } from '#shared/orders/order-rules'
+import { capturedMinor, keptLines } from '#shared/orders/order-rules'
 import { hasValidTickets, stateOf } from '#shared/orders/order-states'
 import { seasonTicketOf, seatName } from '#shared/seasons/card'
 import type { Uses } from '../../terminal/uses'
 import { readOrder } from '../orders'
+import type { PrintService } from '../paper'
 import { letterParts } from './letter-parts'
 import { orderMail } from './order-mail'
 import type { MailTemplate } from './outbox'
 
-export type OrderSources = Uses<'connection' | 'replica' | 'clock'> & Service<'paper', 'pdf'>
+export type OrderSources = Uses<'connection' | 'replica' | 'clock'> &
+  Service<'paper', 'pdf'> &
+  Pick<PrintService, 'codedTickets'>
 
 /** Writes the email with an order's documents, based on the order's state at the time of sending. */
 export const orderWriter = (sources: OrderSources): MailTemplate =>
@@ -38,7 +42,16 @@ export const orderWriter = (sources: OrderSources): MailTemplate =>
     const hasLostAll = order.lines.length > 0 && lines.length === 0
     const fate = stateOf(order).keepsPlacesAs === 'none' ? 'ended' : hasLostAll ? 'returned' : 'stands'
     const link = await parts.paymentLink(order)
+    const admits = hasValidTickets(order) && lines.length > 0
+    // After a refund or an exchange, only the receipt can explain the amounts.
+    const isPlainSale = order.status === 'sold' && order.refunds.length === 0 && !order.exchanges?.length
+    const paidMinor = isPlainSale ? capturedMinor(order) : 0
     return {
+      // Anyone can make a reservation under any name, so it must not reach someone else's address in a greeting.
+      name:
+        !order.buyer && (admits || (!order.isForGuest && order.seller !== windowSeller))
+          ? order.customerName
+          : undefined,
       subject: renewed
         ? text.renewalSubject(renewed.name)
         : text.subject(names[0] ?? 'receipt', order.number, another === undefined ? only : undefined),
@@ -52,7 +65,9 @@ export const orderWriter = (sources: OrderSources): MailTemplate =>
           ? [text.renewalMoved]
           : []),
         ...parts.performances(lines),
-        ...(hasValidTickets(order) && lines.length > 0 ? [text.atDoor] : []),
+        ...(paidMinor > 0 ? [text.totalPaid(format.formatMoney(paidMinor, order.currency))] : []),
+        ...parts.orderPage(order),
+        ...(admits ? [text.atDoor, ...parts.doorCodes(order, sources)] : []),
         ...(hasMoved && hasValidTickets(order) ? [text.moved] : []),
         ...(isReserved ? parts.terms(order) : []),
         ...link,

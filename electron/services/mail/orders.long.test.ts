@@ -38,11 +38,13 @@ const calendar = 'calendar text/calendar BEGI'
 
 /** Each attachment's kind, type and first bytes. */
 const filesOf = (message: Email | undefined) =>
-  message?.attachments.map(({ filename, mimeType, content }) =>
-    [filename?.split('-')[0], mimeType, Buffer.from(content as ArrayBuffer).toString('latin1', 0, 4)].join(
-      ' ',
-    ),
-  )
+  message?.attachments
+    .filter(({ related }) => !related)
+    .map(({ filename, mimeType, content }) =>
+      [filename?.split('-')[0], mimeType, Buffer.from(content as ArrayBuffer).toString('latin1', 0, 4)].join(
+        ' ',
+      ),
+    )
 
 /** Queues the promoters' reports as another till would, because the application only checks once a minute. */
 async function queuePages(connection: Connection): Promise<void> {

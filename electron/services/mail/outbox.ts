@@ -9,6 +9,8 @@ import { keyspace, mailKey, outboxKey, type StoredMail } from '../../data/keyspa
 export interface EmailContent {
   subject: string
   body: EmailBlock[]
+  /** The name to greet, if the recipient has no record of their own. */
+  name?: string | undefined
   /** For a message that is not about an order: the footer sentence explaining why it was sent. */
   why?: string | undefined
   /**

@@ -17,10 +17,14 @@ const keptFree = 0.04
 const paceMs = 2_000
 
 /** The earliest time at which the daily limit allows another notification. */
-export function roomAtMs(takenMs: readonly number[], perDay: number | undefined): number {
-  const oldestMs = perDay && takenMs.at(-Math.ceil(perDay * (1 - keptFree)))
+export function roomAtMs(takenMs: readonly number[], perDay: number | undefined, kept = keptFree): number {
+  const oldestMs = perDay && takenMs.at(-Math.ceil(perDay * (1 - kept)))
   return oldestMs ? oldestMs + dayMs : 0
 }
+
+/** Codes may use half of the reserved share. The other half is left for tickets. */
+export const codeRoomAtMs = (takenMs: readonly number[], perDay: number | undefined): number =>
+  roomAtMs(takenMs, perDay, keptFree / 2)
 
 async function readStanding({ connection, replica, terminalId, queue }: OutlookSources) {
   const [setup, queued] = await Promise.all([readSetup(connection), queue.read()])

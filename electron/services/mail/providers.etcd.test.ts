@@ -27,6 +27,31 @@ async function settle({ mail, caughtUp }: { mail: MailService; caughtUp(): Promi
 }
 
 describe('a provider', () => {
+  it('receives tickets before codes after a pause, and only tickets when the daily limit is almost used up', async () => {
+    await using venue = await openMailVenue()
+    using provider = await startProvider()
+    const till = await venue.startTill()
+    const lastTaken = (from: number) => provider.taken.slice(from).map(({ to }) => to.split('.')[0])
+    const queueCode = () => venue.queue('code', { notAfter: instantAt(venue.clock.now() + dayMs / 2) })
+    provider.left = 0
+    await till.use({ ...provider.settings, perDay: 50 })
+    for (const queue of [queueCode, () => venue.queue('tickets')]) {
+      venue.clock.pass(1_000)
+      await queue()
+      await settle(till)
+    }
+    provider.left = Number.POSITIVE_INFINITY
+    venue.clock.pass(dayMs / 8)
+    await settle(till)
+    expect(lastTaken(0)).toEqual(['tickets', 'code'])
+
+    await Promise.all(Array.from({ length: 47 }, () => venue.queue()))
+    await settle(till)
+    await Promise.all([queueCode(), venue.queue('tickets')])
+    await settle(till)
+    expect(lastTaken(49)).toEqual(['tickets'])
+  })
+
   it('pauses every till at its limit, and receives the rest later: a code first, then the earliest performance', async () => {
     await using venue = await openMailVenue()
     using provider = await startProvider()
@@ -129,13 +154,13 @@ describe('a provider', () => {
     await till.caughtUp()
     const { list, html } = await next()
     expect(list).toEqual([`<https://example.test/stop/k3>, <${mailto}>`, 'List-Unsubscribe=One-Click'])
-    expect(html).toContain('<a href="https://example.test/stop/k3">Unsubscribe</a>')
+    expect(html).toMatch(/<a href="https:\/\/example.test\/stop\/k3"[^>]*>Unsubscribe<\/a>/)
 
     const { shop } = keyspace.config
     const open = { ...usualShopSettings, terminalId: 'T01', address: 'https://tickets.example.test' }
     await venue.keys.txn({ compare: [], success: [put(shop.key(), shop.encode(open))] })
     await till.caughtUp()
-    expect((await next()).html).toContain('<a href="https://tickets.example.test/stop/k3">')
+    expect((await next()).html).toContain('<a href="https://tickets.example.test/stop/k3"')
   })
 })
 

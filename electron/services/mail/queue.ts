@@ -15,16 +15,21 @@ export interface QueueState {
 /** Whether someone is waiting for the message, as with a code or tickets. */
 export const isAwaited = ({ value }: VersionedMail): boolean => value.neededBy === undefined
 
+/** Whether it is awaited but soon useless, as a verification code is. Anyone can make the kiosk send those. */
+export const isShortLived = (found: VersionedMail): boolean =>
+  isAwaited(found) && found.value.notAfter !== undefined
+
 export const lapsesMs = ({ value: { notAfter, queuedAt } }: VersionedMail): number =>
   notAfter ? Date.parse(notAfter) : Date.parse(queuedAt) + keptMs
 
 function entryOf(found: VersionedMail) {
-  const { state, problem, neededBy, changedAt } = found.value
+  const { state, problem, neededBy, changedAt, tries } = found.value
   const isTaken =
     state === 'sent' || state === 'sending' || ['cut-off', 'returned'].includes(problem?.cause ?? '')
   return {
     found,
-    neededMs: neededBy ? Date.parse(neededBy) : 0,
+    // Tickets that the server has already put off go ahead of codes.
+    neededMs: neededBy ? Date.parse(neededBy) : tries > 0 && !isShortLived(found) ? -1 : 0,
     lapsesMs: lapsesMs(found),
     takenMs: isTaken ? Date.parse(changedAt) : 0,
   }

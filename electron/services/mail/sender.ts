@@ -8,9 +8,9 @@ import { type Courier, deliver } from './deliver'
 import type { Server } from './failures'
 import { type MailSetup, readSetup } from './mailing'
 import { afterItsTime } from './order-address'
-import { roomAtMs } from './outlook'
+import { codeRoomAtMs, roomAtMs } from './outlook'
 import type { Password } from './password'
-import { isAwaited, lapsesMs, type MailQueue } from './queue'
+import { isAwaited, isShortLived, lapsesMs, type MailQueue } from './queue'
 import { openSmtp } from './smtp'
 import { blamed, canSignIn, restMs, stopsAt } from './stops'
 import { ended, keptMs, onShelf, readMail, replaceMail, type VersionedMail } from './store'
@@ -60,7 +60,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
    * The earliest time at which this till is allowed to try sending. @param roomMs when the daily limit next allows a
    * notification
    */
-  function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number): number {
+  function turnAtMs(found: VersionedMail, setup: MailSetup, roomMs: number, codeRoomMs: number): number {
     const { kind, tries, queuedAt, dueAt = queuedAt, terminalId: first = terminalId } = found.value
     // Leave message kinds from a later release to the tills running that release.
     if (!writers.some(writer => writer.kind === kind)) return Number.POSITIVE_INFINITY
@@ -74,6 +74,7 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     return Math.max(
       Date.parse(dueAt),
       isAwaited(found) ? 0 : roomMs,
+      isShortLived(found) ? codeRoomMs : 0,
       isLeftToFirst ? Date.parse(queuedAt) + firstTurnMs : 0,
       ...stops.map(({ tryAt }) => Date.parse(tryAt)),
     )
@@ -90,9 +91,10 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     const server = await password.unlock(setup.server)
     if (!server) return Number.POSITIVE_INFINITY
     const [roomMs, marginMs] = [roomAtMs(takenMs, server.perDay), aheadMs()]
+    const codeRoomMs = codeRoomAtMs(takenMs, server.perDay)
     let nextMs = Number.POSITIVE_INFINITY
     for (const found of waiting) {
-      const [turnMs, lastMs] = [turnAtMs(found, setup, roomMs), lapsesMs(found) + marginMs]
+      const [turnMs, lastMs] = [turnAtMs(found, setup, roomMs, codeRoomMs), lapsesMs(found) + marginMs]
       nextMs = Math.min(nextMs, turnMs, lastMs + 1)
       if (nextMs > clock.now()) continue
       if (lastMs < clock.now()) await drop(found)

@@ -81,7 +81,7 @@ export function serverSettings(
       const smtp = openSmtp()
       const reader = await readerOf(options, { address })
       const { subject, body } = catalogueFor(reader).mailText.letter.test
-      const envelope = { sender: server.sender, reader, state: replica.state, nowMs: clock.now() }
+      const envelope = { sender: server.sender, reader, connection, replica, nowMs: clock.now() }
       const content = () => compose({ subject, body: [body] }, envelope)
       const [{ problem }, ofMailbox] = await Promise.all([
         smtp.handOver(server, { address, content, silenceMs, signal }).finally(smtp.close),

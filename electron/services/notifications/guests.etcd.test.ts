@@ -163,6 +163,7 @@ it('keeps a typed address for months until the performance, and deletes it after
   const order = await walkUp(0)
   const { backgroundJobs } = createMail({
     ...tills.north,
+    codedTickets: () => [],
     clock,
     log,
     ownDir: tills.north.dataDir,

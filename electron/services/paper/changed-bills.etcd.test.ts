@@ -34,7 +34,7 @@ it('corrects an invoice when one of its dates is cancelled, and emails it with t
     Promise.all(
       provider.taken.map(async ({ source }) => {
         const { text = '', attachments } = await PostalMime.parse(source)
-        return `${text.replace(/\s+/g, ' ')} ${attachments.map(attachment => attachment.filename)}`
+        return `${text.replace(/\s+/g, ' ')} ${attachments.filter(({ related }) => !related).map(attachment => attachment.filename)}`
       }),
     )
   const told = new RegExp(

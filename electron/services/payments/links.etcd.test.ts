@@ -106,7 +106,7 @@ describe('a payment link', () => {
     await till.payments.emailLink(till.seller, { ...step(orderId), address: 'right@example.test' })
     await shop.pay(link)
     await till.payments.check({ orderId })
-    const writer = orderWriter({ ...till, pdf: () => expect.unreachable() })
+    const writer = orderWriter({ ...till, pdf: () => expect.unreachable(), codedTickets: () => [] })
     const sent = []
     for (const { state, address, data } of await shop.stored(keyspace.mail)) {
       const letter =

@@ -103,6 +103,7 @@ export async function openMailVenue() {
       ownDir,
       secrets,
       pdf: noOrders,
+      codedTickets: () => [],
       signal: ending.signal,
     })
     mail.addWriter(

@@ -4,6 +4,7 @@ import { testTicketCode } from '#shared/codes/ticket-code'
 import type { Recording } from '../../gallery/recording'
 import type { GalleryState } from '../../gallery/state'
 import { longNames } from '../../gallery/troubles'
+import { exampleBranding } from '../branding/examples'
 
 /** Sets up the recorded till as a foyer kiosk whose customer has the recorded basket. */
 function inFoyer({ answers, seated, basket }: Recording) {
@@ -24,6 +25,16 @@ function inFoyer({ answers, seated, basket }: Recording) {
 }
 
 const foyer = { path: '/', change: inFoyer }
+
+const branded = {
+  path: '/',
+  change(recording: Recording) {
+    inFoyer(recording)
+    const pictures = { 'salt-road': exampleBranding.pictures['salt-road'].small }
+    const branding = { ...exampleBranding, pictures, legalPages: ['terms', 'privacy'] }
+    Object.assign(Reflect.get(recording.answers, 'audience.welcome'), { branding })
+  },
+}
 
 /** The recorded basket as a paid order. */
 function orderIn({ seated, basket }: Recording, fate: Partial<CustomerPerformance> = {}): CustomerOrder {
@@ -110,6 +121,17 @@ export const states: Record<string, GalleryState> = {
       service: { is: 'printed', order: orderIn(recording), receiptWays: ['paper', 'typed-address'] },
     }),
     shows: ({ guestText }) => guestText.receipt.print,
+  },
+  'window/branded': { ...branded, guest: () => ({}), shows: () => exampleBranding.hours },
+  'window/branded-event': {
+    ...branded,
+    guest: ({ seated }) => ({ view: { is: 'event', eventId: seated.value.event.eventId } }),
+    shows: () => exampleBranding.hours,
+  },
+  'window/register': {
+    ...branded,
+    guest: () => ({ view: { is: 'account' } }),
+    shows: ({ guestText }) => guestText.account.newHere,
   },
   'window/tickets': {
     path: '/',

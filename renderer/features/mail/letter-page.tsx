@@ -73,6 +73,7 @@ export function Block({ block }: { block: EmailBlock }) {
       </h2>
     )
   if ('code' in block) return <p className="figures text-title tracking-widest">{block.code}</p>
+  if ('qr' in block) return null
   if ('link' in block) return <p>{`${block.label}: ${block.link}`}</p>
   const row = (Cell: 'th' | 'td', cells: string[]) =>
     [...cells.entries()].map(([n, cell]) => (

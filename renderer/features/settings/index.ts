@@ -10,7 +10,7 @@ const SettingsPage = loadedLater('SettingsPage', () => import('./settings-page')
 export const feature: Feature = {
   pages: [
     { path: '/manage/settings', help: 'office/settings', Component: SettingsPage },
-    ...(['house', 'money', 'selling', 'till', 'mail'] as const).map(
+    ...(['house', 'branding', 'money', 'selling', 'till', 'mail'] as const).map(
       (page, at): SidePage => ({
         path: settingsPath(page),
         help: page === 'money' ? 'office/tax-and-fees' : 'office/settings',
@@ -27,7 +27,7 @@ export const feature: Feature = {
       path: '/manage/payment-methods',
       help: 'office/payment-methods',
       entry: {
-        place: 91.5,
+        place: 92.5,
         group: 'settings',
         also: 'paymentMethods',
         name: words => words.paymentMethodsText.title,

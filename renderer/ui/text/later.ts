@@ -12,6 +12,7 @@ export const {
   accessText,
   accountsText,
   adminText,
+  brandingText,
   backupsText,
   booksText,
   cardTerminalText,

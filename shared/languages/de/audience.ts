@@ -256,6 +256,7 @@ export const guestText: Catalogue['guestText'] = {
     erased: say('Ihr Konto ist gelöscht.', 'Sie sind abgemeldet.'),
   },
   ...accountWords,
+  legal: { terms: 'AGB', privacy: 'Datenschutzerklärung' },
   stillThere: {
     title: 'Brauchen Sie mehr Zeit?',
     basket: 'Nach Ablauf dieser Zeit gehen Ihre Plätze zurück in den Verkauf.',

@@ -43,6 +43,7 @@ export const otherWordsText: Catalogue['otherWordsText'] = {
   pin: 'Aufsicht, Freigabe',
   settings: 'Einstellungen, Optionen',
   house: 'Firma, Briefkopf',
+  branding: 'Auftritt, Bild, Telefon, Homepage, Kassenzeiten, AGB, DSGVO',
   country: 'Region, Datumsformat, Letter, A4',
   languages: 'Übersetzung, Deutsch, Englisch',
   tax: 'MwSt, USt, Mehrwertsteuer, Umsatzsteuer',

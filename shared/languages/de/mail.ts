@@ -165,6 +165,9 @@ export const mailText: Catalogue['mailText'] = {
     renewalSubject: name => `Ihre Plätze für ${name}`,
     renewal: (name, hasLink) =>
       `Wir halten Ihre Plätze für ${name} frei. Zum Verlängern ${hasLink ? 'bezahlen Sie online oder an der Kasse' : 'nennen Sie an der Kasse Ihren Namen und bezahlen'}.`,
+    totalPaid: amount => `Bezahlter Gesamtbetrag: ${amount}`,
+    seeOrder: 'Bestellung ansehen',
+    qrCode: 'QR-Code',
     payOnline: amount => `${amount} mit Karte bezahlen`,
     afterPayingOnline: 'Sobald wir Ihre Zahlung bestätigt haben, erhalten Sie eine E-Mail.',
     stripePage: {

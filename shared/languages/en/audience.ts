@@ -258,6 +258,7 @@ export const guestText = {
     erased: say('Your account has been deleted.', 'You have been signed out.'),
   },
   ...accountWords,
+  legal: { terms: 'Terms and conditions', privacy: 'Privacy notice' },
   stillThere: {
     title: 'Do you need more time?',
     basket: 'When the time runs out, your tickets will go back on sale.',

@@ -44,6 +44,7 @@ export const otherWordsText = {
   pin: 'supervisor, approval',
   settings: 'settings, preferences, options',
   house: 'company, letterhead, house',
+  branding: 'branding, image, telephone, homepage, opening times, terms of sale, privacy policy, GDPR',
   country: 'region, locale, date format, Letter, A4',
   languages: 'translation, German',
   tax: 'VAT rate, GST, sales tax, money',

@@ -174,6 +174,9 @@ export const mailText = {
     renewalSubject: (name: string) => `Your seats for ${name}`,
     renewal: (name: string, hasLink: boolean) =>
       `We are holding your seats for ${name}. To renew, please ${hasLink ? 'pay online or at the box office' : 'give your name at the box office and pay for them'}.`,
+    totalPaid: (amount: string) => `Total paid: ${amount}`,
+    seeOrder: 'View your order',
+    qrCode: 'QR code',
     payOnline: (amount: string) => `Pay ${amount} by card`,
     afterPayingOnline: 'We will email you as soon as we have confirmed your payment.',
     stripePage: {

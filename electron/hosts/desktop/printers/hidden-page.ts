@@ -50,7 +50,7 @@ async function load(page: WebContents, html: string): Promise<void> {
   const { protocol } = page.session
   const headers = {
     'content-type': 'text/html; charset=utf-8',
-    'content-security-policy': "default-src 'none'; style-src 'unsafe-inline'",
+    'content-security-policy': "default-src 'none'; style-src 'unsafe-inline'; img-src data:",
   }
   protocol.handle(PAGE_SCHEME.scheme, () => new Response(html, { headers }))
   try {

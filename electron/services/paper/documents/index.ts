@@ -10,8 +10,9 @@ import { hasValidTickets } from '#shared/orders/order-states'
 import type { DocumentKind } from '#shared/paper/contract'
 import { withOnePaperEach } from '#shared/seasons/card'
 import type { Connection } from '../../../cluster/etcd/model'
-import { placeIn, type Replica, withEventsNow } from '../../../data/replica'
+import { placeIn, type Replica, settingOf, withEventsNow } from '../../../data/replica'
 import type { AuditLog } from '../../../terminal/audit-log'
+import { readPicture } from '../../branding'
 import type { Signer } from '../../codes'
 import { type Orders, readOrder } from '../../orders'
 import { billPdf, ticketsPdf } from '../drawing/pdf'
@@ -106,8 +107,11 @@ export function documentsOf(options: {
           () => true,
         )),
     )
-  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketDocument =>
-    seasonPaper(order, line, ticket => singleOf(order, ticket, paid), signer())
+  const readLogo = () => readPicture(options, settingOf(replica.state, 'branding')?.logo)
+  const ticketOf = (order: Order, line: TicketLine, paid = paidPricesMinor(order)): TicketDocument => ({
+    ...seasonPaper(order, line, ticket => singleOf(order, ticket, paid), signer()),
+    readLogo,
+  })
   const papersOf = async (order: Order, places?: readonly Place[]) => {
     const [named, paid] = [await withName(order), paidPricesMinor(order)]
     return withOnePaperEach(ticketsOf(order, places)).map(line => ticketOf(named, line, paid))
@@ -175,7 +179,7 @@ export function documentsOf(options: {
       const closing = text.keptUntil(`${shortDate(until)}, ${timeOfDay(until)}`)
       return { is: 'bill', paper: { ...receiptPaper(order, venue), closing, code } }
     },
-    testTicket: now => testTicketPaper(paperVenue(replica.state), now),
+    testTicket: now => ({ ...testTicketPaper(paperVenue(replica.state), now), readLogo }),
     testPage: () => ({ is: 'test', paper: paperVenue(replica.state) }),
     async sheets({ orders }) {
       const papers: TicketDocument[] = []

@@ -8,6 +8,7 @@ import { seatOnPaper } from '#shared/moves/moved-tickets'
 import { addedTaxMinor } from '#shared/orders/extras'
 import { feeOn } from '#shared/orders/fees'
 import type { Order, TicketLine } from '#shared/orders/order'
+import type { Picture } from '../../branding'
 import type { Signer } from '../../codes'
 import { whereabouts } from './places'
 import type { DocumentVenue } from './venue'
@@ -16,6 +17,8 @@ import { wordingOf } from './wording'
 /** The text of one ticket. The roll and the PDF each have their own layout. */
 export interface TicketDocument {
   venue: DocumentVenue
+  /** Only the PDF layout has a logo, because thermal printers would speckle its colours. */
+  readLogo?: () => Promise<Picture | undefined>
   eventName: string
   /** The line above the event's name; may be empty. */
   byline: string

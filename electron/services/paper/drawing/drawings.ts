@@ -4,6 +4,7 @@ import type { TicketDocument } from '../documents/ticket'
 import type { Printable } from '../printable'
 import { drawBill } from './bill-page'
 import { drawDrawerPaper } from './drawer-page'
+import { logoImage } from './logo'
 import { drawMark } from './mark'
 import type { PageRenderer } from './pages'
 import type { Pen } from './pen'
@@ -28,7 +29,7 @@ export const ticketsDrawing =
         pen.sheet.save()
         pen.sheet.translate(0, n * height)
         if (isGift(paper)) drawGift(pen, paper)
-        else drawTicket(pen, paper)
+        else drawTicket(pen, paper, await logoImage(paper.readLogo))
         // Keep clear of the last quarter, which has the code that a trainee must be able to scan.
         drawMark(pen, { width: width * 0.75, height }, paper.venue.mark)
         if (n > 0) drawCut(pen.sheet)

@@ -12,7 +12,7 @@ import { ticketPaper } from '../documents/ticket'
 import { loadCanvas } from './canvas'
 import { isSimple } from './own-fonts'
 import { billPdf, ticketsPdf } from './pdf'
-import { createPen } from './pen'
+import { createPen, type Pen } from './pen'
 import { drawOnStock } from './stock-page'
 import { drawTicket, ticketPage } from './ticket-page'
 
@@ -133,10 +133,13 @@ it('shows a location that has no address on the page and on ticket stock, withou
     place,
     signer,
   })
-  for (const draw of [drawTicket, drawOnStock]) {
+  for (const draw of [
+    (pen: Pen) => drawTicket(pen, paper),
+    (pen: Pen) => drawOnStock(pen, paper, ticketPage.width, ticketPage.height),
+  ]) {
     const sheet = createCanvas(ticketPage.width, ticketPage.height).getContext('2d')
     const write = vi.spyOn(sheet, 'fillText')
-    draw(createPen(sheet), paper, ticketPage.width, ticketPage.height)
+    draw(createPen(sheet))
     expect(write.mock.calls.map(([text]) => text).join('|')).toMatch(/^(?!.*Mill Quay).*\d:\d\d\|The Park\|/)
   }
 })

@@ -1,9 +1,11 @@
+import type { Image } from '@napi-rs/canvas'
 import { noRow } from '#shared/halls/place-label'
 import type { GiftCardDocument } from '../documents/gift'
 import type { TicketDocument } from '../documents/ticket'
 import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { PdfPageCanvas } from './canvas'
+import { drawLogo } from './logo'
 import { ink, type Pen } from './pen'
 
 /** A third of A4, in points. It fits a long envelope and a phone screen. */
@@ -18,13 +20,14 @@ const stub = 430
 const right = ticketPage.width - 22
 
 /** Draws a ticket that fills the page. */
-export function drawTicket(pen: Pen, paper: TicketDocument): void {
+export function drawTicket(pen: Pen, paper: TicketDocument, logo?: Image): void {
   const { width, height } = ticketPage
   pen.box(0, 0, width, height, '#ffffff')
   drawBand(pen, paper)
-  if (paper.dates) drawCard(pen, paper, paper.dates)
+  const headWidth = stub - left - 20 - drawLogo(pen, logo, stub - 20, 18)
+  if (paper.dates) drawCard(pen, paper, paper.dates, headWidth)
   else {
-    drawHead(pen, paper)
+    drawHead(pen, paper, headWidth)
     drawLocation(pen, paper)
     drawPlace(pen, paper)
   }
@@ -33,11 +36,11 @@ export function drawTicket(pen: Pen, paper: TicketDocument): void {
 }
 
 /** A season card shows its usual seat on one line, with its dates below. */
-function drawCard(pen: Pen, paper: TicketDocument, dates: readonly string[]): void {
+function drawCard(pen: Pen, paper: TicketDocument, dates: readonly string[], headWidth: number): void {
   const width = stub - left - 20
-  pen.line(paper.byline, left, 24, width, { size: 10, weight: 600, color: ink.soft })
-  pen.line(paper.eventName, left, 46, width, { size: 20, weight: 800, spacing: -0.5 })
-  pen.line(usualPlaceOf(paper), left, 68, width, { size: 14, weight: 700 })
+  pen.line(paper.byline, left, 24, headWidth, { size: 10, weight: 600, color: ink.soft })
+  pen.line(paper.eventName, left, 46, headWidth, { size: 20, smallest: 12, weight: 800, spacing: -0.5 })
+  pen.line(usualPlaceOf(paper), left, 68, headWidth, { size: 14, smallest: 9, weight: 700 })
   const lead = Math.min(18, 154 / dates.length)
   for (const [n, date] of dates.entries())
     pen.line(date, left, 76 + (n + 1) * lead, width, { size: Math.min(10, lead - 1), weight: 500 })
@@ -98,7 +101,7 @@ function drawBand(
 }
 
 /** Black or white, whichever is easier to read on a colour such as `#1f4fd6`. Source: WCAG 2.2, relative luminance. */
-function inkOn(color: string): string {
+export function inkOn(color: string): string {
   const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(at => {
     const part = Number.parseInt(color.slice(at, at + 2), 16) / 255
     return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4
@@ -108,9 +111,12 @@ function inkOn(color: string): string {
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }
 
-function drawHead(pen: Pen, { eventName, byline, date, time, doors, venue }: TicketDocument): void {
+function drawHead(
+  pen: Pen,
+  { eventName, byline, date, time, doors, venue }: TicketDocument,
+  width: number,
+): void {
   const { text, forDoor } = wordingOf(venue)
-  const width = stub - left - 20
   if (byline) pen.line(byline, left, 29, width, { size: 10, weight: 600, color: ink.soft })
   const at = { x: left, y: byline ? 55 : 50, width, most: 2, lead: 27 }
   const large = { size: 26, weight: 800 as const, spacing: -0.5 }

@@ -4,6 +4,7 @@ import { typedName, wholeName } from '#shared/customers/name'
 import { createTryIds } from '../../../stores/try-ids'
 import { useForm } from '../../../ui/use-form'
 import { Heading, Key, Sheet } from '../parts/controls'
+import { LegalLinks } from '../parts/footer'
 import { Columns, Field, Form, problemsIn } from '../parts/form'
 import { boxOffice, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'
@@ -112,6 +113,7 @@ function Register() {
       </div>
       <Field label={say.email} {...emailField} {...form.field('email')} />
       <Field label={say.password} {...newPasswordField()} {...form.field('password')} />
+      <LegalLinks />
     </Form>
   )
 }

@@ -4,6 +4,7 @@ import { seatAt } from '../../../seat-plan/plan'
 import type { PlannedInventory } from '../../../stores/inventory'
 import { WithBasket } from '../basket/basket-panel'
 import { Choices, Empty, Heading, Key, Sheet } from '../parts/controls'
+import { usePoster } from '../state/pictures'
 import { go } from '../state/visit'
 import { dayOf, momentOf, named, text, timeOf } from '../words'
 import { Follow } from './follow'
@@ -55,6 +56,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
   const { name, presenter, description, location, start, end, doors, status } = inventory.event
   const [part, setPart] = useState<(typeof parts)[number]>('tickets')
   const [isPicked, setPicked] = useState(false)
+  const poster = usePoster(inventory.event)
   const facts = [
     `${dayOf(start, 'long')}, ${timeOf(start)}`,
     end && text.programme.until(momentOf(end)),
@@ -78,7 +80,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
       needsRoom={part !== 'tickets'}
       warning={isSplit && text.event.split}
     >
-      <Sheet>
+      <Sheet needsRoom={part !== 'tickets'}>
         <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
         <OtherDate sale={sale} />
         {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}
@@ -95,7 +97,14 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
         {part === 'tickets' && (
           <>
             <WaitingList eventId={inventory.event.eventId} />
-            <div className="grid max-w-[75ch] gap-1">
+            <div className="flow-root max-w-[95ch] shrink-0 space-y-1">
+              {poster.url && (
+                <img
+                  src={poster.url}
+                  alt=""
+                  className="mb-3 w-full rounded-card sm:float-left sm:mr-4 sm:mb-0 sm:w-56"
+                />
+              )}
               <p dir="auto" className="text-tender empty:hidden">
                 {presenter}
               </p>

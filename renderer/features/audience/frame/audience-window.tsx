@@ -47,7 +47,8 @@ function useTouches(): void {
     function onSign({ type }: Event) {
       if (type === 'keydown') last = undefined
       // While the "still there" prompt is open, the timer is reset only by answering the prompt.
-      if (!document.querySelector('dialog[open]')) useVisit.setState({ touchedAt: performance.now() })
+      if (!document.querySelector('[role=alertdialog][open]'))
+        useVisit.setState({ touchedAt: performance.now() })
     }
 
     window.addEventListener('click', onClick, options)

@@ -1,12 +1,14 @@
 import { CalendarDays, Languages, type LucideIcon, RotateCcw, ScanLine, UserRound } from 'lucide-react'
 import { languageNames, languages } from '#shared/base/language'
 import { classes } from '../../../ui/classes'
+import { useLogo } from '../state/pictures'
 import { go, leave, showIn, tellFailure, useVisit, useWelcome, useWindow } from '../state/visit'
 import { text } from '../words'
 
 /** The kiosk's header. During payment or printing, only the language switch is available. */
 export function Marquee() {
   const { venueName, prints, at } = useWelcome()
+  const logo = useLogo()
   const language = useWindow(state => state.language)
   const shown = useVisit(({ view }) => (view.is === 'sign-in' ? 'account' : view.is))
   const isServed = useVisit(state => state.service !== undefined)
@@ -20,6 +22,9 @@ export function Marquee() {
   ] as const
   return (
     <header className="flex flex-wrap items-center gap-x-1 bg-(--color-marquee) px-3 py-1 text-on-accent [--focus:#fff] sm:px-5 sm:py-2">
+      {logo && (
+        <img src={logo} alt="" className="mr-2 h-9 max-w-1/4 rounded-[6px] bg-[#fff] object-contain p-1" />
+      )}
       <p dir="auto" className="w-0 grow truncate text-left text-title tracking-tight sm:text-figure">
         {venueName ?? text.boxOffice}
       </p>

@@ -4,6 +4,7 @@ import { classes } from '../../../ui/classes'
 import { cardLook } from '../parts/controls'
 import { useLists } from '../state/customer'
 import { useEvents } from '../state/open-window'
+import { usePoster } from '../state/pictures'
 import { go } from '../state/visit'
 import { dayOf, money, named, placesLeft, text, timeOf } from '../words'
 
@@ -38,6 +39,7 @@ export function EventCards({ events, withDay = false }: { events: KioskEvent[]; 
 function EventCard({ event, withDay, poster }: { event: KioskEvent; withDay: boolean; poster: string }) {
   const { eventId, name, presenter, type, location, start, end, fromMinor, currency } = event
   const isFavourite = useLists(state => state.favourites.includes(eventId))
+  const { hasPoster, url } = usePoster(event)
   const warning = warningOf(event)
   return (
     <button
@@ -48,9 +50,17 @@ function EventCard({ event, withDay, poster }: { event: KioskEvent; withDay: boo
         'flex flex-col overflow-hidden text-left transition-transform active:scale-[0.98]',
       )}
     >
+      {hasPoster && (
+        <span className="aspect-40/21 w-full bg-sunken">
+          {url && <img src={url} alt="" className="w-full" />}
+        </span>
+      )}
       <span
-        className="flex min-h-27 w-full grow flex-col gap-1 p-4 text-on-accent"
-        style={{ background: poster }}
+        className={classes(
+          'flex w-full grow flex-col gap-1 p-4',
+          hasPoster ? 'pb-0' : 'min-h-27 text-on-accent',
+        )}
+        style={hasPoster ? undefined : { background: poster }}
       >
         <span className="flex items-baseline gap-2">
           <time className="shrink-0 text-figure">{timeOf(start)}</time>

@@ -4,6 +4,10 @@ import { formatMoney } from '../format'
 export const settingsText: Catalogue['settingsText'] = {
   pages: {
     house: { title: 'Haus', intro: 'Was Tickets, Belege und Rechnungen über Sie sagen.' },
+    branding: {
+      title: 'Auftritt',
+      intro: 'Wie Ihr Haus in E-Mails, im Publikumsfenster und online erscheint.',
+    },
     money: { title: 'Geld', intro: 'Steuer, Gebühr und Bargeld, an jeder Kasse.' },
     selling: { title: 'Verkaufsregeln', intro: 'Für Warenkörbe, Tickets und Gäste, an jeder Kasse.' },
     till: { title: 'Diese Kasse', intro: 'Jede Kasse hat ihre eigenen Geräte.' },

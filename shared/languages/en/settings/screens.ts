@@ -5,6 +5,7 @@ import { formatMoney } from '../format'
 export const settingsText = {
   pages: {
     house: { title: 'Venue', intro: 'The details shown on your tickets, receipts and invoices.' },
+    branding: { title: 'Branding', intro: 'How your venue appears in emails, on the kiosk and online.' },
     money: { title: 'Tax and fees', intro: 'Tax, booking fee and cash settings for all tills.' },
     selling: { title: 'Sales rules', intro: 'Rules for baskets, tickets and the kiosk on all tills.' },
     till: { title: 'This till', intro: 'Each till has its own devices.' },

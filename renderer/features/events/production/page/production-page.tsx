@@ -13,6 +13,7 @@ import { formatMoney } from '../../../../ui/text'
 import { eventsText, productionText } from '../../../../ui/text/later'
 import { Tiles } from '../../../../ui/tiles'
 import { useRead } from '../../../../ui/use-latest'
+import { PictureCard } from '../../../branding/picture-card'
 import { BackLink } from '../../../settings/parts/back-link'
 import { ProductionChargesCard } from '../../../settings/parts/production-charges-card'
 import { SavedTogether } from '../../../settings/parts/saved-together'
@@ -114,6 +115,7 @@ function Cards(props: { production: Production; onChanged(): Promise<void> }) {
         <div className="grid grid-cols-1 gap-3">
           {production.dates.some(date => date.isOpen) && <TimesCard {...props} />}
           <PricesCard {...props} />
+          <PictureCard productionId={production.productionId} />
           {currency && <ProductionChargesCard productionId={production.productionId} currency={currency} />}
         </div>
       </div>

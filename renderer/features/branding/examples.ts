@@ -1,0 +1,20 @@
+import type { Branding } from '#shared/branding/branding'
+import logo from '../../../resources/demo/pictures/logo.svg?raw'
+import poster from '../../../resources/demo/pictures/salt-road.svg?raw'
+
+const [logoHash, posterHash] = ['1'.repeat(32), '2'.repeat(32)]
+
+export const exampleBranding = {
+  phone: '0431 555 0100',
+  email: 'karten@hafen.example',
+  website: 'https://hafen.example',
+  hours: 'Montag bis Samstag, 10 bis 19 Uhr',
+  terms: 'Jedes Ticket gilt für eine Person.\n\nBei einer Absage erstatten wir den vollen Preis.',
+  privacy: 'Wir verwenden Ihre Daten nur für Ihre Bestellung.',
+  logo: logoHash,
+  pictures: { 'salt-road': { large: posterHash, small: posterHash } },
+} satisfies Branding
+
+export const examplePicture = ({ hash }: { hash: string }) => ({
+  url: `data:image/svg+xml,${encodeURIComponent(hash === logoHash ? logo : poster)}`,
+})

@@ -1,0 +1,25 @@
+export const brandingText = {
+  settings: {
+    title: 'Logo and contact details',
+    logo: 'Logo',
+    contact: 'Contact details',
+    phone: 'Box office phone number',
+    email: 'Box office email address',
+    website: 'Website',
+    hours: 'Opening hours',
+    legal: 'Terms and privacy',
+    terms: 'Terms and conditions',
+    privacy: 'Privacy notice',
+  },
+  logoHint:
+    'A PNG or JPEG file. It appears on a white background in emails, on PDF tickets, on the kiosk and in the online shop.',
+  legalHint: 'Plain text. Leave a blank line between paragraphs.',
+  wrongEmail: 'Enter one email address, such as tickets@example.org.',
+  wrongWebsite: 'Enter a web address, such as www.example.org.',
+  tooLong: (most: string) => `This is too long. Enter up to ${most} characters.`,
+  picture: 'Picture',
+  pictureHint: 'A JPEG or PNG file for all dates of this production. It is cropped to 1200 × 630 pixels.',
+  choose: 'Choose file…',
+  remove: 'Remove',
+  none: 'None yet',
+}

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import jsQR from 'jsqr'
 import PostalMime from 'postal-mime'
@@ -6,6 +7,7 @@ import { newId } from '#shared/base/ids'
 import { picturesIn } from '#shared/branding/branding'
 import { usualShopSettings } from '#shared/shop/settings'
 import { allUnder } from '../../cluster/etcd/all-under'
+import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { canvasLibrary } from '../../platform/canvas-library'
 import { account } from '../../tools/testing/mail-server'
@@ -36,9 +38,9 @@ function halves(width: number, height: number) {
 }
 const png = (width: number, height: number) => halves(width, height).toBuffer('image/png')
 const setPicture = (file: Buffer | null) =>
-  venue.staff.branding.setPicture({ productionId, base64: file && file.toString('base64') })
+  venue.staff.branding.setPicture({ productionId, base64: file?.toString('base64') ?? null })
 const setLogo = (file: Buffer | null) =>
-  venue.staff.branding.setLogo({ base64: file && file.toString('base64') })
+  venue.staff.branding.setLogo({ base64: file?.toString('base64') ?? null })
 const storedHashes = async () =>
   (await allUnder(venue.keys, keyspace.picture.prefix())).map(({ key }) => keyspace.picture.parts(key)?.[0])
 const fileOf = async (hash = '') =>
@@ -169,6 +171,11 @@ it('sends emails in the venue’s look, with QR codes that can be scanned and a 
   expect(tickets.html).not.toContain('<b>')
   expect(tickets.pdf.toString('latin1').match(/\/Subtype \/Image\s+\/Width 60\b/g)).toHaveLength(1)
 
+  const page = execFileSync('pdftoppm', ['-png', '-r', '72', '-l', '1', '-'], { input: tickets.pdf })
+  const { data, width } = await pixelsOf(page)
+  const inLogo = 4 * (40 * width + 330)
+  expect([...data.subarray(inLogo, inLogo + 3)]).toEqual([255, 0, 0])
+
   const sale = newSale()
   await staff.selling.hold({ ...sale, wanted: seats(5) })
   const until = new Date(venue.clock.now() + 3_600_000).toISOString()
@@ -177,4 +184,21 @@ it('sends emails in the venue’s look, with QR codes that can be scanned and a 
   const reservation = await received(1)
   expect(reservation.text).toContain('Dear Jana Roth,')
   expect(reservation.text).toContain(`    ${reservation.scanned[2]}\n`)
+})
+
+it('keeps a picture when its event becomes a production, and deletes that of a production long past', async () => {
+  const { staff, keys } = venue
+  const { event } = keyspace
+  const current = event.read((await keys.get(event.key(productionId))) ?? expect.unreachable())
+  const start = new Date(venue.clock.now() - 200 * 86_400_000).toISOString()
+  const old = { ...current, eventId: 'old', slug: 'old', start }
+  await keys.txn({ compare: [], success: [put(event.key('old'), event.encode(old))] })
+  await staff.branding.setPicture({ productionId: 'old', base64: png(10, 90).toString('base64') })
+  const { pictures } = await setPicture(png(80, 40))
+  await staff.events.joinProduction({ productionId: 'run', eventIds: [productionId] })
+  venue.pass(3 * 3_600_000)
+  await expect
+    .poll(async () => (await staff.branding.read()).pictures, { timeout: 30_000 })
+    .toEqual({ run: pictures?.[productionId] })
+  expect(new Set(await storedHashes())).toEqual(picturesIn(await staff.branding.read()))
 })

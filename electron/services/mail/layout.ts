@@ -66,7 +66,7 @@ export function asHtml(body: readonly EmailBlock[], foot: readonly EmailBlock[],
 }
 
 function blockHtml(block: EmailBlock, { accent, qrName, images }: EmailLook): string {
-  if (typeof block === 'string') return `<p dir="auto">${escaped(block)}</p>`
+  if (typeof block === 'string') return `<p dir="auto">${withWholeNumbers(escaped(block))}</p>`
   const cid = images.get(block)
   if ('heading' in block) {
     const picture = `<img src="cid:${cid}" alt="" width="560" style="display:block;width:100%;height:auto;margin-top:24px;border-radius:8px">`
@@ -99,3 +99,7 @@ function tableRow(tag: 'th' | 'td', cells: readonly string[]): string {
 
 const escaped = (text: string) =>
   text.replace(/[&<>"']/g, sign => `&#${sign.charCodeAt(0)};`).replaceAll('\n', '<br>')
+
+/** A line would otherwise break at the hyphen of an order number such as `T03-000123`. */
+const withWholeNumbers = (html: string) =>
+  html.replace(/\b[A-Z\d]+-\d{6,}\b/g, '<span style="white-space:nowrap">$&</span>')

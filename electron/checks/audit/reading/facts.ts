@@ -195,6 +195,8 @@ export interface Facts {
   offers: Map<string, string>
   /** The ids of the orders that kiosks have passed to the counter. */
   leftOrders: string[]
+  /** The keys of the pictures that the venue uses, and of those that are stored. */
+  pictures: { used: Set<string>; found: Set<string> }
   /** The keys of the blocks that places were taken from, each with its event's id. */
   lent: Map<string, string>
   /** Maps the key of each envelope or manual ticket to the id of its order. */
@@ -292,6 +294,7 @@ export function noFacts(): Facts {
     offers: new Map(),
     purchases: new Map(),
     leftOrders: [],
+    pictures: { used: new Set(), found: new Set() },
     lent: new Map(),
     papers: new Map(),
     vouchers: new Map(),

@@ -8,6 +8,7 @@ import { entryNotes } from './entry-notes'
 import type { Facts } from './facts'
 import { mailNotes } from './mail-notes'
 import { createNotebook } from './notes'
+import { pictureNotes } from './picture-notes'
 import { restoreNotes } from './restore-notes'
 import { sellingNotes } from './selling-notes'
 import { signatureNotes } from './signature-notes'
@@ -22,6 +23,7 @@ const notes = new Map([
   ...entryNotes,
   ...signatureNotes,
   ...mailNotes,
+  ...pictureNotes,
   ...stripeNotes,
   ...restoreNotes,
 ])

@@ -53,4 +53,11 @@ const importGone: AuditRule<Facts> = {
   },
 }
 
-export const venueRules = [venueReferences, planReferences, importGone]
+const pictureReferences: AuditRule<Facts> = {
+  name: 'picture-references',
+  *findings({ pictures: { used, found } }) {
+    for (const key of used) if (!found.has(key)) yield { keys: [key], detail: coded.finding.notThere() }
+  },
+}
+
+export const venueRules = [venueReferences, planReferences, pictureReferences, importGone]

@@ -57,16 +57,18 @@ async function replaceMarks(objects: PdfObjects, lines: readonly ShapedLine[]): 
     forms += `/Line${n} ${add(form)} `
     operators.push(`/Line${n} Do ${hidden.write(text, font.size, width)}`)
   }
-  const allForms = add(`<<${forms}>>`)
-  for (const [id, page] of bodies) {
-    if (!page.startsWith('<</Type /Page\n')) continue
+  const pages = [...bodies].filter(([, body]) => body.startsWith('<</Type /Page\n'))
+  // A page can have only one list of external objects, so its images join the shared one.
+  const images = new Set(pages.flatMap(([, page]) => page.match(/\/X\d+ \d+ 0 R/g) ?? []))
+  const allForms = add(`<<${forms}${[...images].join(' ')}>>`)
+  for (const [id, page] of pages) {
     const contentId = Number(/\/Contents (\d+)/.exec(page)?.[1])
     const content = await unpacked(bodies.get(contentId) ?? '')
     const written = content.replace(marks, (_, number) => operators[number - 1] ?? '')
     bodies.set(contentId, await packed(`${blankAcross(page, hidden)}\n${written}`))
-    // Every page has fonts, because it shows the order number. No page has images, which would also be listed in
-    // `XObject`.
-    bodies.set(id, page.replace('/Font <<', `/XObject ${allForms}\n/Font <<${hidden.fonts}`))
+    // Every page has fonts, because it shows the order number.
+    const withoutImages = page.replace(/\/XObject <<[^>]*>>/, '')
+    bodies.set(id, withoutImages.replace('/Font <<', `/XObject ${allForms}\n/Font <<${hidden.fonts}`))
   }
   return objects.toBuffer()
 }

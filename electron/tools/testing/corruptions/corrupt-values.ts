@@ -38,6 +38,13 @@ export const corruptValues: NamedCorruption[] = [
     }),
   ],
   [
+    'a logo that is not stored',
+    () => ({
+      plant: [put('config:branding', JSON.stringify({ v: 1, logo: '0'.repeat(32) }))],
+      found: [`picture-references picture:${'0'.repeat(32)}`],
+    }),
+  ],
+  [
     'an e-mail that the outbox has under another time',
     () => {
       const at = '2026-11-20T12:00:00.000Z'

@@ -16,6 +16,7 @@ export const rule: Catalogue['messages']['rule'] = {
   'tray-in-till':
     'Eine Kasse nennt eine Schicht genau so lange, wie diese offen und ihre Kassenlade in dieser Kasse ist.',
   'z-figures': 'Jede Zahl eines Z-Berichts ist die Summe der Buchungen und Geldbewegungen seiner Schicht.',
+  'picture-references': 'Das Logo und jedes Bild einer Produktion sind gespeichert.',
   'house-references':
     'Bereiche und Ticketarten gehören zu vorhandenen Veranstaltungen; ein Sitzbereich nennt einen Block in seiner Version, eine Ticketart einen Bereich ihrer Veranstaltung.',
   'plan-references':

@@ -15,6 +15,7 @@ export const rule = {
   'tray-in-till':
     "A till's ledger must refer to a shift if, and only if, that shift is open and its drawer is in that till.",
   'z-figures': "Every figure in a Z report must equal the sum of the shift's postings and cash movements.",
+  'picture-references': 'The logo and every picture of a production must be stored.',
   'house-references':
     'Areas and ticket types must belong to existing events. A seated area must refer to the correct version of its section, and a ticket type can only refer to an area of its own event.',
   'plan-references':

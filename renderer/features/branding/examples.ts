@@ -1,6 +1,4 @@
 import type { Branding } from '#shared/branding/branding'
-import logo from '../../../resources/demo/pictures/logo.svg?raw'
-import poster from '../../../resources/demo/pictures/salt-road.svg?raw'
 
 const [logoHash, posterHash] = ['1'.repeat(32), '2'.repeat(32)]
 
@@ -14,7 +12,3 @@ export const exampleBranding = {
   logo: logoHash,
   pictures: { 'salt-road': { large: posterHash, small: posterHash } },
 } satisfies Branding
-
-export const examplePicture = ({ hash }: { hash: string }) => ({
-  url: `data:image/svg+xml,${encodeURIComponent(hash === logoHash ? logo : poster)}`,
-})

@@ -1,7 +1,7 @@
 import type { ReactNode, Ref } from 'react'
 import type { AccountDraft } from './account'
 import { TextField } from './field'
-import { accountText } from './text'
+import { accountText } from './text/later'
 
 export interface AccountFieldsProps {
   draft: AccountDraft

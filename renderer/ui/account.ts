@@ -1,5 +1,5 @@
 import { newUser } from '#shared/users/session-contract'
-import { accountText } from './text'
+import { accountText } from './text/later'
 import { textProblem } from './text-problem'
 
 /** The values being entered in an account form. */

@@ -1,8 +1,8 @@
 import type { Ref } from 'react'
 import { isRefusal } from '#shared/contract/refusals'
 import { TextField } from './field'
-import { ownPasswordText } from './text'
 import { failureSentence } from './text/failures'
+import { ownPasswordText } from './text/later'
 import type { ActionState } from './use-action'
 
 interface OwnPasswordFieldProps {

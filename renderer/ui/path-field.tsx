@@ -3,7 +3,7 @@ import { useRef } from 'react'
 import { exampleFolder } from '#shared/base/paths'
 import { IconButton } from './button'
 import { TextField, type TextFieldProps } from './field'
-import { pathText as text } from './text'
+import { pathText as text } from './text/later'
 import { tillSystem } from './text/till-system'
 
 interface PathFieldProps extends Omit<TextFieldProps, 'tool' | 'ref'> {

@@ -8,8 +8,7 @@ import { Button } from '../../ui/button'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../ui/own-password-field'
-import { ownPasswordText, pinText } from '../../ui/text'
-import { settingsText } from '../../ui/text/later'
+import { ownPasswordText, pinText, settingsText } from '../../ui/text/later'
 import { useForm } from '../../ui/use-form'
 
 const text = settingsText.pin

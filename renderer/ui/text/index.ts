@@ -6,7 +6,6 @@ export { worded } from './language'
 export { named } from './own-names'
 
 export const {
-  accountText,
   addressText,
   appText,
   approvalText,
@@ -22,11 +21,7 @@ export const {
   languagesText,
   mapText,
   methodWords,
-  ownPasswordText,
   paletteText,
-  passwordText,
-  pathText,
-  pinText,
   placeText,
   planText,
   printingText,

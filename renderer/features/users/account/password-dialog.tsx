@@ -3,7 +3,8 @@ import { Callout } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { closeOverlay } from '../../../ui/overlay'
 import { OverlayDialog } from '../../../ui/overlay-dialog'
-import { commonText, passwordText as text } from '../../../ui/text'
+import { commonText } from '../../../ui/text'
+import { passwordText as text } from '../../../ui/text/later'
 import { PasswordForm } from './password-form'
 
 /** The dialog for changing the user's own password. */

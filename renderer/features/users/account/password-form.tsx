@@ -8,7 +8,7 @@ import { FailureCallout } from '../../../ui/failure-callout'
 import { TextField } from '../../../ui/field'
 import { closeOverlay } from '../../../ui/overlay'
 import { isOwnPasswordWrong, OwnPasswordField } from '../../../ui/own-password-field'
-import { ownPasswordText, passwordText as text } from '../../../ui/text'
+import { ownPasswordText, passwordText as text } from '../../../ui/text/later'
 import { useForm } from '../../../ui/use-form'
 
 const emptyDraft = { present: '', password: '', repeat: '' }

@@ -2,7 +2,7 @@ import { type StaffRecord, staffRecord, type UserSummary } from '#shared/users/c
 import { pin as pinRule } from '#shared/users/pin'
 import { mayCall } from '#shared/users/roles'
 import { accountProblems } from '../../../ui/account'
-import { pinText } from '../../../ui/text'
+import { pinText } from '../../../ui/text/later'
 
 /** Saving these changes to a user leaves the other fields alone, even if someone else has changed them in the meantime. */
 export interface StaffDraft {

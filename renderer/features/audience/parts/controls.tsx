@@ -2,7 +2,6 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react'
 import { type ComponentProps, type ReactNode, useEffect, useId, useRef } from 'react'
 import { classes } from '../../../ui/classes'
-import { Footer } from './footer'
 
 const kinds = {
   plain: 'border-line-control bg-surface text-ink active:bg-hover',
@@ -118,14 +117,6 @@ export function Heading({ children, className }: { children: ReactNode; classNam
 }
 
 export const cardLook = 'rounded-card border border-line bg-surface shadow-raised'
-
-/** A screen that scrolls. One that `needsRoom` has no footer. */
-export const Sheet = ({ children, needsRoom }: { children: ReactNode; needsRoom?: boolean }) => (
-  <div className="relative flex min-h-0 min-w-0 grow flex-col gap-4 overflow-y-auto p-3 sm:p-5">
-    {children}
-    {!needsRoom && <Footer />}
-  </div>
-)
 
 export const Empty = ({ children }: { children: ReactNode }) => (
   <p className="py-8 text-center font-normal text-ink-soft text-title">{children}</p>

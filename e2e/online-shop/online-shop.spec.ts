@@ -17,7 +17,7 @@ test(
     const press = (name: string) => main.getByRole('button', { name, exact: true }).click()
     await page.keyboard.press('Control+k')
     await page.keyboard.type('web shop')
-    await page.getByRole('option', { name: /^Online shop/ }).click()
+    await page.getByRole('dialog').getByRole('option', { name: 'Online shop' }).click()
     await press('Switch on at this till')
     await expect(main).toContainText('It is open only while that computer is on.')
     const url = await handedToSystem(app, () => press('Open the online shop'))

@@ -17,7 +17,7 @@ export async function stockShop({ connection, replica, clock }: TerminalParts): 
   const settings = {
     ...usualShopSettings,
     port: 0,
-    notOnline: ['member'],
+    notOnline: ['member', 'comp'],
     companionPrice: 'carer',
     donationsMinor: [2_00, 5_00, 10_00],
   }

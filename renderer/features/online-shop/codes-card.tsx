@@ -14,6 +14,7 @@ import { fullMoment } from '../../ui/dates'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { momentProblem } from '../../ui/moment-problem'
+import { reveal } from '../../ui/reveal'
 import { listOf } from '../../ui/text'
 import { onlineShopText } from '../../ui/text/later'
 import { useAction } from '../../ui/use-action'
@@ -134,6 +135,7 @@ function CodeForm({
   })
   return (
     <form
+      ref={reveal}
       onSubmit={submit}
       noValidate
       autoComplete="off"

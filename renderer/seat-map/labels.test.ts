@@ -3,13 +3,14 @@ import { planOf } from '../seat-plan/plan'
 import { hallSection, hallStage } from '../testing/hall'
 import { gridIndexOf } from './grid-index'
 import { labelsOf } from './labels'
+import { mapWords } from './map-words'
 import type { PlanLabel } from './section-names'
 
 function labels(
   ...[areas, stages = []]: Parameters<typeof planOf> | [Parameters<typeof planOf>[0]]
 ): PlanLabel[] {
   const plan = planOf(areas, stages)
-  return labelsOf(plan, gridIndexOf(plan))
+  return labelsOf(plan, gridIndexOf(plan), mapWords)
 }
 const area = (...args: Parameters<typeof hallSection>) => ({
   areaId: args[0].sectionId,
@@ -36,7 +37,7 @@ describe('labelsOf', () => {
 
   it('keeps a section name clear of the first row at small scales', () => {
     const plan = planOf([area({ sectionId: 'x', rows: [9, 9], at: [0, 0] })], [])
-    const name = labelsOf(plan, gridIndexOf(plan), 5).find(label => label.kind === 'section')
+    const name = labelsOf(plan, gridIndexOf(plan), mapWords, 5).find(label => label.kind === 'section')
     const [halfOfText, halfOfSeat] = [6, 2.5]
     expect(-(name?.y ?? 0) * 5).toBeGreaterThan(halfOfText + halfOfSeat)
   })

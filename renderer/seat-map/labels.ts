@@ -3,6 +3,7 @@ import { noRow } from '#shared/halls/place-label'
 import { distance } from '#shared/halls/seating-blocks'
 import { angleOf, type SeatPlan, type SeatPlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
+import type { MapWords } from './scene'
 import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
 
 /** The distance from a row's last seat to its letter, in pitches. */
@@ -19,9 +20,14 @@ const widestRowStep = 1.3
  * The letters at both ends of every row, and section names where there is room for them.
  * @param homePitch the pitch in CSS pixels when the whole plan is shown
  */
-export function labelsOf(plan: SeatPlan, grid: GridIndex, homePitch = roomyPitch): PlanLabel[] {
+export function labelsOf(
+  plan: SeatPlan,
+  grid: GridIndex,
+  words: MapWords,
+  homePitch = roomyPitch,
+): PlanLabel[] {
   const rows = rowLabels(plan, grid)
-  return [...rows, ...sectionNames(plan, grid, rows, homePitch)]
+  return [...rows, ...sectionNames(plan, grid, rows, homePitch, words)]
 }
 
 function rowLabels(plan: SeatPlan, grid: GridIndex): PlanLabel[] {

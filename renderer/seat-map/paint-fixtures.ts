@@ -1,6 +1,4 @@
 import { boxAround, type Corners, middleOf, pointsOf } from '#shared/halls/edits/geometry'
-import { named } from '../ui/text'
-import { catalogue } from '../ui/text/language'
 import { toScreen } from './camera'
 import { type CanvasContext, pitchOf, type Scene, wordPx } from './scene'
 
@@ -18,6 +16,7 @@ const smallLabelsFromPitch = 4
 /** Draws everything that is not a seat: aisles, standing areas, tables, stages and doors. */
 export function paintFixtures(ctx: CanvasContext, scene: Scene): void {
   const { plan, palette } = scene
+  const { named, planText } = scene.words
   const solid = { fill: palette.stage, line: palette.line }
   const hasLabels = pitchOf(scene) >= smallLabelsFromPitch
   ctx.save()
@@ -26,7 +25,7 @@ export function paintFixtures(ctx: CanvasContext, scene: Scene): void {
   for (const { kind, points } of plan.fixtures) if (kind === 'aisle') paintAisle(ctx, scene, points)
   for (const { name, capacity, points } of plan.standing) {
     paintShape(ctx, scene, points, { ...palette.standing, dash: [4, 4] })
-    write(ctx, scene, points, [named(name), catalogue.planText.places(capacity)])
+    write(ctx, scene, points, [named(name), planText.places(capacity)])
   }
   for (const { label, points } of plan.stages) {
     paintShape(ctx, scene, points, solid)

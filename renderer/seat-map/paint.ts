@@ -1,5 +1,4 @@
 import type { BoundingBox } from '../seat-plan/plan'
-import { named } from '../ui/text'
 import { grown, type Size, toPlan, toScreen } from './camera'
 import { paintFixtures } from './paint-fixtures'
 import { type CanvasContext, isPlain, pitchOf, type Scene, sectionsInstead, wordPx } from './scene'
@@ -32,7 +31,7 @@ export function* paintPicture(ctx: CanvasContext, scene: Scene, size: Size): Gen
 /** If there is no room for names between the sections, draws each name on top of its section, if the section is wide enough. */
 function* paintNamesOnSections(
   ctx: CanvasContext,
-  { plan, outlines, camera, palette }: Scene,
+  { plan, outlines, camera, palette, words }: Scene,
 ): Generator<void, void> {
   ctx.font = `600 11px ${palette.font}`
   ctx.lineJoin = 'round'
@@ -40,7 +39,7 @@ function* paintNamesOnSections(
   ctx.strokeStyle = palette.surface
   ctx.fillStyle = palette.inkStrong
   for (const [n, { area, box, x, y }] of outlines.entries()) {
-    const name = named(plan.areas[area]?.name ?? '')
+    const name = words.named(plan.areas[area]?.name ?? '')
     const at = toScreen(camera, x, y)
     if (ctx.measureText(name).width > (box.right - box.left) * camera.scale) continue
     ctx.strokeText(name, at.x, at.y)

@@ -28,6 +28,13 @@ export interface SeatDrawing {
   changes?: SeatChanges
 }
 
+/** The text that is drawn on the plan. */
+export interface MapWords {
+  /** Translates a name that the venue has entered. */
+  named(stored: string): string
+  planText: { level(name: string): string; places(capacity: number): string }
+}
+
 /** Everything needed to draw the seating plan, except the camera. */
 export interface SeatMapModel {
   plan: SeatPlan
@@ -36,6 +43,7 @@ export interface SeatMapModel {
   outlines: readonly SectionOutline[]
   palette: Palette
   drawing: SeatDrawing
+  words: MapWords
 }
 
 /** A picture with its camera. */

@@ -1,10 +1,9 @@
 import { folded } from '#shared/base/folded'
 import { boxAround, pointsOf } from '#shared/halls/edits/geometry'
 import type { BoundingBox, PlanArea, SeatPlan, SeatPlanRow } from '../seat-plan/plan'
-import { named } from '../ui/text'
-import { catalogue } from '../ui/text/language'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
+import type { MapWords } from './scene'
 
 /**
  * At or above this pitch (in CSS pixels), a name is no taller than a row. Below it, the name stops shrinking and so needs
@@ -29,6 +28,7 @@ export function sectionNames(
   grid: GridIndex,
   rows: readonly PlanLabel[],
   homePitch: number,
+  words: MapWords,
 ): PlanLabel[] {
   const labels: PlanLabel[] = []
   const shapes = [...plan.stages, ...plan.standing, ...plan.fixtures.filter(({ kind }) => kind === 'door')]
@@ -41,7 +41,7 @@ export function sectionNames(
     const inTheWay = taken.concat(lettersBeside(plan, row, rows))
     const spot = [...pitches]
       .flatMap(fromPitch =>
-        namesOf(area).flatMap(text => spots(plan, row, { kind: 'section', text, of, fromPitch })),
+        namesOf(area, words).flatMap(text => spots(plan, row, { kind: 'section', text, of, fromPitch })),
       )
       .find(label => isClear(plan, grid, labelBox(plan, label), inTheWay))
     if (!spot) continue
@@ -52,11 +52,11 @@ export function sectionNames(
 }
 
 /** The candidate labels: the name with its tier, then the name alone. */
-function namesOf({ name, about }: PlanArea): string[] {
+function namesOf({ name, about }: PlanArea, { named, planText }: MapWords): string[] {
   const level = typeof about.level === 'string' ? about.level : ''
   return folded(name).includes(folded(level))
     ? [named(name)]
-    : [`${named(name)} · ${catalogue.planText.level(named(level))}`, named(name)]
+    : [`${named(name)} · ${planText.level(named(level))}`, named(name)]
 }
 
 /** Returns only the row letters that a name near the ends of `row` could overlap. A large venue has thousands of letters. */

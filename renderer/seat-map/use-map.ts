@@ -15,13 +15,14 @@ import { createMapView, type MapViewport } from './map-view'
 import { outlinesOf, type SectionOutline } from './outlines'
 import { createMapPainter, type MapPainter } from './painter'
 import { type Palette, readPalette } from './palette'
-import type { SeatDrawing, SeatMapModel } from './scene'
+import type { MapWords, SeatDrawing, SeatMapModel } from './scene'
 import { roomyPitch } from './section-names'
 
 export interface MapOptions<Layout extends MapLayout> {
   plan: SeatPlan
   grid: GridIndex
   drawing: SeatDrawing
+  words: MapWords
   /** Fits the whole plan into the available size. Passing a different function recomputes the layout. */
   layOut: (size: Size) => Layout
 }
@@ -50,7 +51,7 @@ export interface SeatMapCanvas<Layout extends MapLayout> {
 
 /** Draws a seating plan into `boxRef`, and redraws it when the size, theme, seats or camera change. */
 export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): SeatMapCanvas<Layout> {
-  const { plan, grid, drawing, layOut } = options
+  const { plan, grid, drawing, words, layOut } = options
   const boxRef = useRef<HTMLDivElement>(null)
   const overRef = useRef<HTMLDivElement>(null)
   const size = useSize(boxRef)
@@ -60,15 +61,15 @@ export function useMap<Layout extends MapLayout>(options: MapOptions<Layout>): S
   const homePitch = Math.min(roomyPitch, Math.floor(plan.pitch * (layout?.camera.scale ?? 0)))
   const isLaidOut = layout !== undefined
   const labels = useMemo(
-    () => (isLaidOut ? labelsOf(plan, grid, homePitch) : []),
-    [isLaidOut, plan, grid, homePitch],
+    () => (isLaidOut ? labelsOf(plan, grid, words, homePitch) : []),
+    [isLaidOut, plan, grid, words, homePitch],
   )
   const view = useView(plan, layout, size)
   const camera = useSyncExternalStore(view?.onSettle ?? never, () => view?.settled)
 
   const picture = useMemo(
-    () => palette && { plan, grid, labels, outlines, palette, drawing },
-    [plan, grid, labels, outlines, palette, drawing],
+    () => palette && { plan, grid, labels, outlines, palette, drawing, words },
+    [plan, grid, labels, outlines, palette, drawing, words],
   )
 
   usePainter(boxRef, view, picture, size)

@@ -1,8 +1,8 @@
 import type { Inventory } from '#shared/events/contract'
 import type { BoundingBox, Point } from '#shared/halls/edits/geometry'
 import type { StandingArea } from '#shared/halls/plan'
-import { seatKind } from '#shared/halls/seat-kind'
-import type { Fixture, Seat, SeatKind, Section, Stage } from '#shared/halls/venue'
+import { seatKinds } from '#shared/halls/seat-kind'
+import type { Fixture, Seat, Section, Stage } from '#shared/halls/venue'
 import { boundsOf, pitchOf } from './extent'
 import { badgeOf, createMarkList, noMarks, type SeatMarks } from './marks'
 import { inRowOrder, isPlanned, turnAt } from './row-order'
@@ -83,7 +83,7 @@ type Indexes = Uint16Array | Uint32Array
 /** At this scale ±π fits into 16 bits, and the rounding error is invisible. */
 const turnsPerRadian = 10_000
 
-export const seatKinds: readonly SeatKind[] = seatKind.options
+export { seatKinds }
 
 /** Builds the plan from the inventory in the terminal's feed. The plan's `areas` are those with numbered seats. */
 export function planOfInventory(

@@ -166,10 +166,10 @@ export const shopContract = {
   performance: call
     .input(z.strictObject({ eventId: id }))
     .output(z.object({ performance, seats, companionPrices: z.record(z.string(), price) })),
-  /** The current `states` of each area, for an open seating plan to poll. */
+  /** The current `states` of each area and the ticket types that are `onSale`, for an open seating plan to poll. */
   availability: call
     .input(z.strictObject({ eventId: id }))
-    .output(z.object({ performance, states: z.record(z.string(), z.string()) })),
+    .output(z.object({ performance, states: z.record(z.string(), z.string()), onSale: z.array(z.string()) })),
   /** The performance as an iCalendar file. */
   calendar: call.input(z.strictObject({ eventId: id })).output(z.object({ text: z.string() })),
 

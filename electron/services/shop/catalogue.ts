@@ -201,7 +201,9 @@ export function createCatalogue(parts: ShopParts) {
       cached(`availability ${eventId}`, code, () => {
         const now = performance(eventId, code)
         const states = Object.fromEntries(now.seats.areas.map(({ area, states }) => [area.areaId, states]))
-        return { performance: now.performance, states }
+        const { types } = offerOf(requireListed(parts, eventId), code)
+        const onSale = types.flatMap(({ type, whyNot }) => (whyNot ? [] : type.type))
+        return { performance: now.performance, states, onSale }
       }),
   }
 }

@@ -76,6 +76,7 @@ export function requireNoneStranded(
   // That a seat has gone is the more useful news, and the hold will report it.
   if (!chosen.every(({ areaId, slot }) => parts.find(part => part.areaId === areaId)?.isFree(slot))) return
   const stranded = strandedSeat(parts, { chosen, held, zones: chosen.flatMap(zonesOf) })
-  if (stranded)
-    throw new Refusal('SEAT_STRANDED', { placeLabel: seatLabel(stranded.row, stranded.seat.label) })
+  if (!stranded) return
+  const { areaId, row, seat } = stranded
+  throw new Refusal('SEAT_STRANDED', { areaId, slot: seat.slot, placeLabel: seatLabel(row, seat.label) })
 }

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useMemo } from 'react'
 import type { MoveParty } from '#shared/moves/contract'
 import { type Size, wholeVenue } from '../../seat-map/camera'
 import { mapActs } from '../../seat-map/map-acts'
+import { mapWords } from '../../seat-map/map-words'
 import { useGestures } from '../../seat-map/use-gestures'
 import { useMap } from '../../seat-map/use-map'
 import { ZoomButtons } from '../../seat-map/zoom-buttons'
@@ -55,7 +56,7 @@ function Canvas({ both, parties, party }: MoveMapParties & { both: BothPlans }) 
   const { plan, grid } = both
   const drawing = useMemo(() => moveDrawing(both, parties, party), [both, parties, party])
   const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
-  const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
+  const { boxRef, view, size, outlines } = useMap({ plan, words: mapWords, grid, drawing, layOut })
   useGestures(boxRef, view, {})
   const [seat] = party?.proposals[party.chosen]?.seats ?? party?.seats ?? []
   const cursor = seat ? both.indexOf(seat) : -1

@@ -1,4 +1,3 @@
-import { named } from '../../ui/text'
 import { type Size, toScreen } from '../camera'
 import type { SectionOutline } from '../outlines'
 import type { CanvasContext, Scene } from '../scene'
@@ -112,7 +111,7 @@ function paintWords(ctx: CanvasContext, scene: Scene, { board }: SectionsShown, 
   const height = (box.bottom - box.top + plan.pitch) * camera.scale
   const x = (outline.x - camera.left) * camera.scale
   const y = (outline.y - camera.top) * camera.scale
-  const name = named(plan.areas[outline.area]?.name ?? '')
+  const name = scene.words.named(plan.areas[outline.area]?.name ?? '')
   const { left = 0, access = 0 } = board.areas[outline.area] ?? {}
   const figure = access > 0 ? `${left} + ${access}` : String(left)
   ctx.textAlign = 'center'

@@ -79,6 +79,7 @@ export const guestText: Catalogue['guestText'] = {
     area: 'Bereich',
     row: 'Reihe',
     seat: label => `Platz ${label}`,
+    onward: 'Weiter',
     noneInRow: 'In dieser Reihe ist kein Platz frei.',
   },
   basket: {

@@ -104,6 +104,7 @@ export const guestText = {
     area: 'Seating area',
     row: 'Row',
     seat: (label: string) => `Seat ${label}`,
+    onward: 'Continue',
     noneInRow: 'There are no seats available in this row.',
   },
   basket: {

@@ -9,14 +9,16 @@ import { usePoster } from '../state/pictures'
 import { go } from '../state/visit'
 import { dayOf, momentOf, named, text, timeOf } from '../words'
 import { Follow } from './follow'
+import { FullScreenPlan, useIsPhone } from './full-screen-plan'
 import { HowMany } from './how-many'
 import { OtherDate } from './other-date'
 import { Prices } from './prices'
 import { SeatList } from './seat-list'
 import { SeatMap } from './seat-map'
-import { toggleSeat } from './seats'
 import { areSideBySide } from './side-by-side'
+import { toggleSeat } from './toggle-seat'
 import { useInventory, useSale } from './use-inventory'
+import { useSeatingWords } from './use-seating-words'
 import { WaitingList } from './waiting-list'
 
 export function EventScreen({ eventId }: { eventId: string }) {
@@ -54,6 +56,8 @@ const parts = ['tickets', 'map', 'list'] as const
 /** An event's page, with its details and prices, its seats as a plan or a list, and the basket. */
 function Event({ inventory }: { inventory: PlannedInventory }) {
   const sale = useSale(inventory)
+  const words = useSeatingWords(inventory.event.currency)
+  const isPhone = useIsPhone()
   const { name, presenter, description, location, start, end, doors, status } = inventory.event
   const [part, setPart] = useState<(typeof parts)[number]>('tickets')
   const [isPicked, setPicked] = useState(false)
@@ -72,8 +76,18 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
   }
   const onBest = (isSeated: boolean) => {
     setPicked(false)
-    if (isSeated && part === 'tickets') setPart('map')
+    if (isSeated && part === 'tickets' && !isPhone) setPart('map')
   }
+  if (isPhone && part === 'map')
+    return (
+      <FullScreenPlan
+        event={inventory.event}
+        warning={isSplit && text.event.split}
+        onClose={() => setPart('tickets')}
+      >
+        <SeatMap sale={sale} words={words} onSeat={onSeat} />
+      </FullScreenPlan>
+    )
   return (
     <WithBasket
       top={<HowMany sale={sale} onBest={onBest} />}
@@ -93,8 +107,8 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
             onValue={setPart}
           />
         )}
-        {part === 'map' && <SeatMap sale={sale} onSeat={onSeat} />}
-        {part === 'list' && <SeatList sale={sale} onSeat={onSeat} />}
+        {part === 'map' && <SeatMap sale={sale} words={words} onSeat={onSeat} />}
+        {part === 'list' && <SeatList sale={sale} words={words} onSeat={onSeat} />}
         {part === 'tickets' && (
           <>
             <WaitingList eventId={inventory.event.eventId} />

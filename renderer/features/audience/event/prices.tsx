@@ -6,7 +6,9 @@ import { cardLook, Key } from '../parts/controls'
 import { choose } from '../state/basket'
 import { useWelcome } from '../state/visit'
 import { money, named, placesLeft, text } from '../words'
-import type { KioskSale, Stock } from './use-inventory'
+import type { Stock } from './seating'
+import { Swatch } from './swatch'
+import type { KioskSale } from './use-inventory'
 
 interface PricesProps {
   sale: KioskSale
@@ -51,26 +53,6 @@ export function Prices({ sale, isPicked }: PricesProps) {
     </section>
   )
 }
-
-const zoneFills = [
-  'bg-zone-a',
-  'bg-zone-b',
-  'bg-zone-c',
-  'bg-zone-d',
-  'bg-zone-e',
-  'bg-zone-f',
-  'bg-zone-g',
-  'bg-zone-h',
-]
-
-export const Swatch = ({ look }: { look: string | number }) => (
-  <span
-    className={classes(
-      'inline-block size-3.5 shrink-0 rounded-key border border-line-control',
-      typeof look === 'number' ? zoneFills[look] : look,
-    )}
-  />
-)
 
 function StockTitle({ stock }: { stock: Stock }) {
   const { type, colour, whyNot } = stock

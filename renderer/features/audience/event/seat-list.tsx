@@ -5,14 +5,12 @@ import { look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { countedSeat, labelOf, type SeatPlanRow, seatAt } from '../../../seat-plan/plan'
 import { Empty, Key, Picker } from '../parts/controls'
-import { money, named, placesLeft, text } from '../words'
-import { isOpen, noteOn, type SeatsProps, ticketFor } from './seats'
-import type { KioskSale } from './use-inventory'
+import { isOpen, noteOn, type Seating, type SeatsProps, ticketFor } from './seating'
 
 const seatsOf = ({ first, count }: SeatPlanRow) => Array.from({ length: count }, (_, place) => first + place)
 
 /** The row of the customer's first seat, or otherwise the first row with an available seat. */
-function firstRow({ plan, board, lines }: KioskSale): number {
+function firstRow({ plan, board, lines }: Seating): number {
   const own = lines[0] && seatAt(plan, lines[0])
   return plan.row[own ?? board.looks.indexOf(look.free)] ?? 0
 }
@@ -21,7 +19,8 @@ function firstRow({ plan, board, lines }: KioskSale): number {
  * An alternative to the seating plan. The customer picks a section and row, and sees the row's available seats from left
  * to right.
  */
-export function SeatList({ sale, onSeat }: SeatsProps) {
+export function SeatList({ sale, words, onSeat }: SeatsProps) {
+  const { seats: text, money, named, placesLeft } = words
   const { plan, board } = sale
   const [chosen, setChosen] = useState(() => firstRow(sale))
   /**
@@ -43,7 +42,7 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
     <>
       <div className="grid gap-2 sm:grid-cols-2">
         <Picker
-          label={text.seats.area}
+          label={text.area}
           value={String(row.area)}
           options={plan.areas.map(({ name }, n) => [
             String(n),
@@ -52,22 +51,17 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
           onValue={area => setChosen(plan.rows.findIndex(row => row.area === Number(area)))}
         />
         <Picker
-          label={text.seats.row}
+          label={text.row}
           value={String(chosen)}
           options={plan.rows.flatMap((candidate, n) =>
             candidate.area === row.area
-              ? [
-                  [
-                    String(n),
-                    `${text.seats.row} ${candidate.label} · ${placesLeft(freeIn(candidate))}`,
-                  ] as const,
-                ]
+              ? [[String(n), `${text.row} ${candidate.label} · ${placesLeft(freeIn(candidate))}`] as const]
               : [],
           )}
           onValue={value => setChosen(Number(value))}
         />
       </div>
-      {seats.length === 0 && <Empty>{text.seats.noneInRow}</Empty>}
+      {seats.length === 0 && <Empty>{text.noneInRow}</Empty>}
       <div className="grid grid-cols-[repeat(auto-fill,minmax(--spacing(30),1fr))] gap-2">
         {seats.map(index => (
           <Key
@@ -80,10 +74,9 @@ export function SeatList({ sale, onSeat }: SeatsProps) {
             }}
           >
             <span>
-              {text.seats.seat(labelOf(plan, index))}{' '}
+              {text.seat(labelOf(plan, index))}{' '}
               <span className="block font-normal text-base">
-                {money(ticketFor(sale, index)?.price.priceMinor ?? 0, sale.event.currency)}{' '}
-                {noteOn(sale, index)}
+                {money(ticketFor(sale, index)?.price.priceMinor ?? 0)} {noteOn(sale, index, words)}
               </span>
             </span>
           </Key>

@@ -1,5 +1,5 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
-import { type MouseEvent, useCallback, useMemo } from 'react'
+import { type MouseEvent, type ReactNode, useCallback, useMemo } from 'react'
 import { priceFor } from '../../../sale/rules/offers'
 import { type Size, toPlan, toScreen, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
@@ -8,34 +8,39 @@ import { meansSeats } from '../../../seat-map/scene'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { seatAt } from '../../../seat-plan/plan'
-import { classes } from '../../../ui/classes'
-import { catalogue } from '../../../ui/text/language'
-import { cardLook, Key } from '../parts/controls'
-import { useWindow } from '../state/visit'
-import { money, named, text } from '../words'
-import { Swatch } from './prices'
-import type { SeatsProps } from './seats'
-import type { KioskSale } from './use-inventory'
+import { Key } from '../parts/controls'
+import type { SeatsProps } from './seating'
+import { Swatch } from './swatch'
 
 /** How far a touch can be from a seat's centre and still hit it, in units of seat spacing. */
 const hitReach = 0.7
+/** On a phone, the zoom keys lie over the foot of the plan. */
+const zoomKeysPx = 56
+
+interface SeatMapProps extends SeatsProps {
+  /** A seat to point out, in place of the customer's own. */
+  pinned?: { seat: number; label: string } | undefined
+  /** More entries for the legend. */
+  children?: ReactNode
+}
 
 /** The counter's seating plan, adapted for touch. A touch selects a seat, or zooms in if the seats are too small to hit. */
-export function SeatMap(props: SeatsProps) {
-  // The canvas also contains translated text.
-  const language = useWindow(state => state.language)
+export function SeatMap(props: SeatMapProps) {
   return (
-    <div className={classes(cardLook, 'flex min-h-56 grow flex-col overflow-hidden')}>
-      <Canvas key={language} {...props} />
-      <Legend sale={props.sale} />
+    <div className="flex min-h-56 grow flex-col overflow-hidden border-line bg-surface max-sm:border-t sm:rounded-card sm:border">
+      <Canvas {...props} />
+      <Legend {...props} />
     </div>
   )
 }
 
-function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: SeatsProps) {
+function Canvas({ sale: { plan, grid, board, lines, zoneColours }, words, onSeat, pinned }: SeatMapProps) {
   const drawing = useMemo(() => drawingOf({ board, zoneColours, filter: undefined }), [board, zoneColours])
-  const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
-  const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
+  const layOut = useCallback(
+    (size: Size) => ({ camera: wholeVenue(plan, size, size.width < size.height ? zoomKeysPx : 0) }),
+    [plan],
+  )
+  const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, words, layOut })
   useGestures(boxRef, view, {})
   const acts = view && mapActs({ plan, outlines, view, size, cursor: -1 })
 
@@ -49,17 +54,17 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: Sea
     else if (seat !== undefined) onSeat(seat)
   }
 
-  const own = lines.map(line => seatAt(plan, line)).findLast(seat => seat !== undefined)
+  const own = pinned?.seat ?? lines.map(line => seatAt(plan, line)).findLast(seat => seat !== undefined)
   const pin =
     camera && own !== undefined && toScreen(camera, plan.x[own] ?? 0, (plan.y[own] ?? 0) - plan.pitch)
-  const { zoomText } = catalogue
+  const { zoomText } = words
   return (
-    <div className="flex min-h-0 grow bg-ground">
+    <div className="relative flex min-h-0 grow bg-ground">
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: keys and screen readers choose in the list of seats */}
       <div
         ref={boxRef}
         role="img"
-        aria-label={text.seats.map}
+        aria-label={words.seats.map}
         onClick={onClick}
         className="relative min-w-0 grow cursor-pointer touch-none overflow-hidden"
       >
@@ -69,12 +74,12 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: Sea
               className="-translate-x-1/2 -translate-y-full absolute whitespace-nowrap rounded-full bg-ink px-2 font-semibold text-meta text-surface shadow-floating"
               style={{ left: pin.x, top: pin.y }}
             >
-              {text.seats.yours}
+              {pinned?.label ?? words.seats.yours}
             </span>
           )}
         </div>
       </div>
-      <div className="grid content-end gap-1 p-1.5">
+      <div className="absolute right-2 bottom-2 z-1 flex gap-1 sm:static sm:flex-col sm:justify-end sm:p-1.5">
         <Key icon={Plus} aria-label={zoomText.in} onClick={acts?.zoomIn} />
         <Key icon={Minus} aria-label={zoomText.out} onClick={acts?.zoomOut} />
         <Key icon={Maximize} aria-label={zoomText.wholeHouse} onClick={acts?.showAll} />
@@ -83,16 +88,16 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, onSeat }: Sea
   )
 }
 
-function Legend({ sale: { stocks, event } }: { sale: KioskSale }) {
-  const zones = stocks.flatMap(({ type, colour }) =>
-    colour === undefined
+function Legend({ sale: { stocks }, words: { named, money, seats }, children }: SeatMapProps) {
+  const zones = stocks.flatMap(({ type, colour, whyNot }) =>
+    colour === undefined || whyNot
       ? []
-      : [{ look: colour, words: `${named(type.name)} ${money(priceFor(type).priceMinor, event.currency)}` }],
+      : [{ look: colour, words: `${named(type.name)} ${money(priceFor(type).priceMinor)}` }],
   )
   const entries = [
     ...zones,
-    { look: 'bg-seat-ours', words: text.seats.yours },
-    { look: 'bg-seat-sold', words: text.seats.taken },
+    { look: 'bg-seat-ours', words: seats.yours },
+    { look: 'bg-seat-sold', words: seats.taken },
   ]
   return (
     <ul className="flex flex-wrap gap-x-3 border-line border-t px-3 py-1.5 text-meta">
@@ -102,6 +107,7 @@ function Legend({ sale: { stocks, event } }: { sale: KioskSale }) {
           {words}
         </li>
       ))}
+      {children}
     </ul>
   )
 }

@@ -2,6 +2,7 @@ import { useCallback, useMemo } from 'react'
 import type { HallPlan } from '#shared/halls/plan'
 import { type Size, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
+import { mapWords } from '../../../seat-map/map-words'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
 import { ZoomButtons } from '../../../seat-map/zoom-buttons'
@@ -22,7 +23,7 @@ export function PlanPreview(props: {
   const drawing = useMemo(() => zoneDrawing(drawn), [drawn])
   const { plan, grid } = drawn
   const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
-  const { boxRef, view, size, outlines } = useMap({ plan, grid, drawing, layOut })
+  const { boxRef, view, size, outlines } = useMap({ plan, words: mapWords, grid, drawing, layOut })
   const hover = useHover(drawn, view, size)
   const check = usePlanCheck(props.plan, props.licensedCapacity)
   useGestures(boxRef, view, {})

@@ -2,6 +2,7 @@ import { type KeyboardEvent, type MouseEvent, useCallback, useMemo, useState } f
 import { type Size, toPlan, wholeVenue } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { mapActs } from '../../../seat-map/map-acts'
+import { mapWords } from '../../../seat-map/map-words'
 import { walked } from '../../../seat-map/roving'
 import type { SeatDrawing } from '../../../seat-map/scene'
 import { SeatOptions, seatOptionId } from '../../../seat-map/seat-options'
@@ -34,7 +35,13 @@ export const seatName = (plan: SeatPlan, index: number) =>
 /** A seating plan on which the pointer and the arrow keys show a seat's details, and a click or Enter chooses it. */
 export function SeatPicker({ plan, grid, drawing, describe, onOpen, keys }: SeatPickerProps) {
   const layOut = useCallback((size: Size) => ({ camera: wholeVenue(plan, size) }), [plan])
-  const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, layOut })
+  const { boxRef, overRef, view, camera, size, outlines } = useMap({
+    plan,
+    words: mapWords,
+    grid,
+    drawing,
+    layOut,
+  })
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(0)
   const [isWalking, setWalking] = useState(false)

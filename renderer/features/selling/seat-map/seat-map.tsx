@@ -10,6 +10,7 @@ import {
 import { type Size, toPlan } from '../../../seat-map/camera'
 import type { GridIndex } from '../../../seat-map/grid-index'
 import { mapActs } from '../../../seat-map/map-acts'
+import { mapWords } from '../../../seat-map/map-words'
 import { type Board, standingOf } from '../../../seat-map/occupancy/board'
 import { drawingOf } from '../../../seat-map/occupancy/drawing'
 import { clearFilter, useMapFilter } from '../../../seat-map/occupancy/filter'
@@ -79,7 +80,13 @@ export function SeatMap(props: SeatMapProps) {
   const filter = useMapFilter(state => state.filter)
   const drawing = useMemo(() => drawingOf({ board, zoneColours, filter }), [board, zoneColours, filter])
   const layOut = useCallback((size: Size) => layOutWithLegend(plan, grid, size, hasTouch()), [plan, grid])
-  const { boxRef, overRef, view, camera, layout, size, outlines } = useMap({ plan, grid, drawing, layOut })
+  const { boxRef, overRef, view, camera, layout, size, outlines } = useMap({
+    plan,
+    words: mapWords,
+    grid,
+    drawing,
+    layOut,
+  })
   const [hovered, setHovered] = useState<number>()
   const [cursor, setCursor] = useState(() => middleSeat(plan, grid))
   const [anchor, setAnchor] = useState<number>()

@@ -1,4 +1,5 @@
 import { ORPCError } from '@orpc/client'
+import { seatOf } from '#shared/halls/place-label'
 import type { Sentence } from '#shared/languages/sentence'
 import { isRefused } from '../state/client'
 import { money, named, text, words } from '../words'
@@ -9,6 +10,11 @@ export function explain(failure: unknown): Sentence {
   const { refused } = words.guestText
   const say = text.problems
   if (isRefused(failure, 'SOLD_OUT')) return refused.soldOut(failure.data.left)
+  if (isRefused(failure, 'SEAT_STRANDED')) {
+    const { row = '', seat = '' } = seatOf(failure.data.placeLabel) ?? {}
+    return words.shopSeatsText.stranded(words.placeText.inRow(row, seat, 1))
+  }
+  if (isRefused(failure, 'WHEELCHAIR_SPACE_NEEDED')) return words.shopSeatsText.spaceNeeded
   if (isRefused(failure, 'TOO_MANY_PLACES')) return say.tooMany(failure.data.limit)
   if (isRefused(failure, 'LIMIT_EXCEEDED')) {
     const { name, limit } = failure.data

@@ -2,6 +2,7 @@
 
 export { guestText } from '../audience'
 export { format } from '../format'
-export { placeText } from '../halls/places'
+export { placeText, zoomText } from '../halls/places'
+export { planText } from '../halls/plan'
 export * from './pages'
 export * from './seats'

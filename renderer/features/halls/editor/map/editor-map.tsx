@@ -16,6 +16,7 @@ import { type BoundingBox, boxAround, cornersOf, type Point, pointsOf } from '#s
 import { between, boxOf, nothing, pictureId, toggled } from '#shared/halls/edits/selection'
 import { mapActs } from '../../../../seat-map/map-acts'
 import type { MapViewport } from '../../../../seat-map/map-view'
+import { mapWords } from '../../../../seat-map/map-words'
 import { SeatOptions, seatOptionId } from '../../../../seat-map/seat-options'
 import { useGestures } from '../../../../seat-map/use-gestures'
 import { useMap } from '../../../../seat-map/use-map'
@@ -51,6 +52,7 @@ export function EditorMap({ editor, latest }: { editor: Editor; latest: () => Ed
   const room = useRoom([plan.bounds, pictureBox, sketched].flatMap(corners))
   const { boxRef, overRef, view, camera, size, outlines, picture } = useMap({
     plan,
+    words: mapWords,
     grid,
     drawing,
     layOut: room.layOut,

@@ -21,6 +21,8 @@ const samples: { [C in RefusalCode]: RefusalData<C> } = {
   SHOP_CLOSED: {},
   PICTURE_UNUSABLE: { why: 'wrong-type' },
   CODE_NOT_ACCEPTED: { index: 0 },
+  SEAT_STRANDED: { areaId: 'stalls', slot: 0, placeLabel: 'Row A, seat 1' },
+  WHEELCHAIR_SPACE_NEEDED: { placeLabel: 'Row A, seat 2' },
   TOO_MANY_TRIES: { retryAfterMs: 60_000 },
   STRIPE_FAILED: { why: 'unreachable' },
   STRIPE_KEY_REFUSED: { why: 'lacks', lacks: ['refunds'] },

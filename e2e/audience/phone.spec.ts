@@ -63,8 +63,13 @@ test(
     await page.goto(link)
     await phone.touch('4 tickets')
     await expect(phone.basket).toContainText('Reservation expiry:')
-    await expect(phone.button('Your tickets')).toHaveAttribute('aria-expanded', 'false')
-    await expect(page.getByRole('img', { name: /^Seating plan/ })).toBeInViewport({ ratio: 1 })
+    await page.getByRole('radio', { name: 'Seating plan' }).click()
+    const plan = await page.getByRole('img', { name: /^Seating plan/ }).boundingBox()
+    expect(plan?.width).toBe(390)
+    expect(plan?.height).toBeGreaterThan(600)
+    await expect(phone.basket).toContainText('4 tickets')
+    await expectAccessible(page)
+    await page.screenshot({ path: '/tmp/w/scratch/seats/kiosk.png' }) // shot
     await page.reload()
     await expect(phone.basket).toContainText('4 tickets')
     network.isOn = false

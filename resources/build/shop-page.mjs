@@ -31,7 +31,10 @@ export function shopPage(input, configOf) {
           rollupOptions: {
             input,
             // Shared modules declare schemas beside their functions. The shop uses none of them, so Zod is left out.
-            treeshake: { manualPureFunctions: ['z', 'amountMinor'] },
+            treeshake: {
+              manualPureFunctions: ['z', 'amountMinor'],
+              moduleSideEffects: [{ test: /[\\/]shared[\\/].*\.ts$/, sideEffects: false }],
+            },
           },
         },
       })

@@ -218,11 +218,3 @@ const listedAfterStartMs = 12 * 3_600_000
 export function isListed(event: EventSaleTimes, nowMs: number): boolean {
   return Math.max(Date.parse(event.end ?? event.start) + listedAfterStartMs, salesEndMs(event)) >= nowMs
 }
-
-/** How many slots an area lost by shrinking. They are stored as blocks, but count neither as places nor as blocked. */
-export const withdrawnOf = (area: Area): number =>
-  area.kind === 'general-admission' ? (area.withdrawn?.length ?? 0) : 0
-
-/** The number of places in an area, as entered by the user. */
-export const placeCount = (area: Area): number =>
-  area.kind === 'seated' ? (area.places ?? area.capacity) : area.capacity - withdrawnOf(area)

@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { type Area, placeCount, type TicketType } from '../events/event'
+import type { Area, TicketType } from '../events/event'
+import { placeCount } from '../events/place-count'
 import { isSoldBy } from '../events/sold-by'
 import { isForAnybody } from '../halls/seat-kind'
 import type { Seat } from '../halls/venue'

@@ -1,4 +1,5 @@
-import { placeCount, type TicketType, withdrawnOf } from '#shared/events/event'
+import type { TicketType } from '#shared/events/event'
+import { placeCount, withdrawnOf } from '#shared/events/place-count'
 import type { Section } from '#shared/halls/venue'
 import { availabilityOf, type CountedArea, type ZoneSlots, zoneSlotsOf } from '#shared/selling/availability'
 import { slotState } from '#shared/selling/occupancy'

@@ -1,6 +1,7 @@
 import type { EventSummary, Inventory, InventoryChange } from '#shared/events/contract'
-import { type Event, isListed, placeCount, withdrawnOf } from '#shared/events/event'
+import { type Event, isListed } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
+import { placeCount, withdrawnOf } from '#shared/events/place-count'
 import type { Venue } from '#shared/halls/venue'
 import { availabilityIn } from './availability'
 import { holderOf } from './packed-claims'

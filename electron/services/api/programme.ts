@@ -3,8 +3,9 @@ import type { ApiListedEvent, OfferedEvent, OfferedType } from '#shared/api/http
 import { eventPath } from '#shared/audience/links'
 import { localAt } from '#shared/base/local-time'
 import { Refusal } from '#shared/contract/refusals'
-import { type Event, placeCount, type TicketType, whyNotOnSale } from '#shared/events/event'
+import { type Event, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { needsProof, pricesForPrograms } from '#shared/events/outsider-prices'
+import { placeCount } from '#shared/events/place-count'
 import { feeIn, withFeeMinor } from '#shared/selling/charges'
 import {
   type EventInventory,

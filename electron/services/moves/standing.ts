@@ -1,4 +1,5 @@
-import { type Area, placeCount } from '#shared/events/event'
+import type { Area } from '#shared/events/event'
+import { placeCount } from '#shared/events/place-count'
 import type { StandingArea } from '#shared/halls/plan'
 import type { MoveEffects } from '#shared/moves/contract'
 import { type MoveObstacle, obstacleOf } from '#shared/moves/obstacles'

@@ -1,8 +1,9 @@
 import { instantAt } from '#shared/base/local-time'
 import type { Inventory } from '#shared/events/contract'
-import { type PlanVersionId, type PriceKind, placeCount } from '#shared/events/event'
+import type { PlanVersionId, PriceKind } from '#shared/events/event'
 import { detailsOf, type EventField, freeId } from '#shared/events/event-details'
 import type { EventChoices } from '#shared/events/make-events'
+import { placeCount } from '#shared/events/place-count'
 import { amountText, commonText } from '../../ui/text'
 import { byField, fieldKinds } from './field-kinds'
 

@@ -1,5 +1,5 @@
 import type { Inventory } from '#shared/events/contract'
-import { placeCount, withdrawnOf } from '#shared/events/event'
+import { placeCount, withdrawnOf } from '#shared/events/place-count'
 import { type SlotState, slotState } from '#shared/selling/occupancy'
 import { placesIn } from '../../sale/rules/area-counts'
 

@@ -110,6 +110,20 @@ const withOrder = (payment: ShopOutput<'order'>['payment'], shows: GalleryState[
     }),
   )
 
+/** The page of the recorded performance. @param now how it differs from one that is on sale */
+const withSeats = (shows: GalleryState['shows'], now: Partial<ShopPerformance> = {}, hasBasket = false) =>
+  inShop(shopPaths.performance(':seated'), shows, ({ production, visit }, { seated: { value: seats } }) => {
+    const performance = { ...production.performances[0], ...now } as ShopPerformance
+    const states = Object.fromEntries(
+      seats.areas.map(({ area, states }) => [area.areaId, states.replace(/[hrb]/g, 's')]),
+    )
+    return {
+      visit: hasBasket ? visit : { orders: [] },
+      performance: { performance, seats, companionPrices: {} },
+      availability: { performance, states, onSale: seats.ticketTypes.map(({ type }) => type) },
+    }
+  })
+
 const { programme, checkout } = shopPaths
 const production = inShop(shopPaths.production(':seated'), ({ shopText }) => shopText.states.mayReturn.next)
 
@@ -134,6 +148,9 @@ export const states: Record<string, GalleryState> = {
   ),
   'shop/production': production,
   'shop/long-names': { ...production, names: longNames },
+  'shop/how-many': withSeats(({ guestText }) => guestText.event.howMany),
+  'shop/seating-plan': withSeats(({ guestText }) => guestText.seats.taken, {}, true),
+  'shop/sold-out': withSeats(({ shopText }) => shopText.states['sold-out'].next, { state: 'sold-out' }),
   'shop/tickets': withOrder('paid', ({ shopText }) => shopText.order.pdf),
   'shop/unpaid': withOrder('unpaid', ({ shopText }) => shopText.order.pay),
   'shop/confirming': withOrder('confirming', ({ shopText }) => shopText.order.confirming.next),

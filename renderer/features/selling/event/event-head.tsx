@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { placeCount } from '#shared/events/event'
+import { placeCount } from '#shared/events/place-count'
 import { saleStateOf } from '#shared/events/sale-state'
 import { slotState } from '#shared/selling/occupancy'
 import { placesIn } from '../../../sale/rules/area-counts'

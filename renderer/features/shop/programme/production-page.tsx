@@ -72,12 +72,14 @@ export function ProductionPage({ productionId }: { productionId: string }) {
 }
 
 function DateRow({ performance, usualName }: { performance: ShopPerformance; usualName: string }) {
-  const { eventId, name, start, location, fromMinor, currency } = performance
+  const { eventId, name, start, location, fromMinor, currency, hasWheelchairSpace } = performance
   const { isOpen } = useVenue()
   const isInBasket = useVisit(state => state.basket?.lines.some(line => line.eventId === eventId))
-  const problem = isInBasket ? undefined : whyNot(performance)
+  const problem = isInBasket || hasWheelchairSpace ? undefined : whyNot(performance)
   const action = isInBasket ? text.basket.change : text.dates.book
-  const price = fromMinor && unbroken(words.guestText.programme.from(money(fromMinor, currency, 'short')))
+  const price = hasWheelchairSpace
+    ? words.shopSeatsText.onlyWheelchairs
+    : fromMinor && unbroken(words.guestText.programme.from(money(fromMinor, currency, 'short')))
   return (
     <li className="relative flex items-center gap-3 p-3">
       <p

@@ -28,7 +28,8 @@ const withoutFirst = (draft: Draft) => without(plan, draft, draft[0] ?? expect.u
 describe('a draft of tickets', () => {
   it('asks for seats at different prices together, and for standing tickets by price', () => {
     let draft: Draft = []
-    for (const type of [stalls, floor]) for (const price of [adult, child, adult]) draft = withMore(draft, type, price)
+    for (const type of [stalls, floor])
+      for (const price of [adult, child, adult]) draft = withMore(draft, type, price)
     expect(wantedFor(plan, draft)).toMatchObject([
       { pick: 'best', count: 3, priceTypes: ['adult', 'child', 'adult'] },
       { pick: 'any', count: 2, priceType: 'adult' },
@@ -51,7 +52,9 @@ describe('a draft of tickets', () => {
 
   it('never keeps a group below its minimum', () => {
     const five = withMore(withMore([], stalls, group), stalls, group)
-    expect([five, withoutFirst(five), withoutFirst(withoutFirst(five))].map(({ length }) => length)).toEqual([5, 4, 0])
+    expect([five, withoutFirst(five), withoutFirst(withoutFirst(five))].map(({ length }) => length)).toEqual([
+      5, 4, 0,
+    ])
   })
 
   it('removes a companion seat with its wheelchair space', () => {

@@ -8,6 +8,7 @@ import { SeatMap } from '../../audience/event/seat-map'
 import type { SeatingWords } from '../../audience/event/seating'
 import { Choices } from '../../audience/parts/controls'
 import { BasketBar } from '../basket/basket-bar'
+import { CodeForm } from '../parts/code-form'
 import { Notice, Title } from '../parts/controls'
 import { Pending } from '../parts/pending'
 import { PerformanceState } from '../parts/performance-state'
@@ -15,7 +16,7 @@ import { Problem } from '../parts/problem'
 import { shop } from '../state/client'
 import { useLoaded } from '../state/use-loaded'
 import { useVenue } from '../state/venue'
-import { useVisit } from '../state/visit'
+import { enterCode, useVisit } from '../state/visit'
 import { momentOf, money, named, text, words } from '../words'
 import { ChoicePanel } from './choice-panel'
 import { needsSeat } from './draft'
@@ -73,7 +74,7 @@ const views = ['best', 'map', 'list'] as const
 function Chooser({ offer, now }: { offer: ShopOutput<'performance'>; now: ShopOutput<'availability'> }) {
   const { performance } = now
   const { guestText, planText, zoomText, shopSeatsText: say } = words
-  const { isOpen } = useVenue()
+  const { isOpen, takesCodes } = useVenue()
   const hasBasket = useVisit(state => state.basket !== undefined)
   const choice = useChoice(offer, now)
   const { sale, currency, stranded } = choice
@@ -98,7 +99,14 @@ function Chooser({ offer, now }: { offer: ShopOutput<'performance'>; now: ShopOu
     return (
       <>
         <div className="mx-auto grid w-full max-w-160 grow content-start gap-3 p-4">
-          {isOpen ? <PerformanceState performance={performance} /> : <Notice tone="warn" {...text.problems.plain.SHOP_CLOSED} />}
+          {isOpen ? (
+            <PerformanceState performance={performance} />
+          ) : (
+            <Notice tone="warn" {...text.problems.plain.SHOP_CLOSED} />
+          )}
+          {takesCodes && performance.state === 'not-yet' && (
+            <CodeForm question={text.dates.hasCode} label={text.dates.code} onCode={enterCode} />
+          )}
         </div>
         <BasketBar />
       </>
@@ -141,7 +149,7 @@ function Chooser({ offer, now }: { offer: ShopOutput<'performance'>; now: ShopOu
             </div>
           ) : (
             <div className="grid grow content-start gap-3 overflow-y-auto p-4 pt-2">
-              {isSoldOut && !choice.isUnderWay && <PerformanceState performance={performance} />}
+              {isSoldOut && !choice.isUnderWay && <Notice tone="warn" what={say.onlyWheelchairs} />}
               {view === 'list' ? (
                 <SeatList {...seats} />
               ) : (

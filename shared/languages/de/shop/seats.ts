@@ -13,6 +13,7 @@ export const shopSeatsText: Catalogue['shopSeatsText'] = {
   release: 'Tickets freigeben',
   findWheelchair: 'Rollstuhlplatz wählen',
   companionFor: price => `Der Begleitplatz daneben kostet ${price}.`,
+  onlyWheelchairs: 'Nur noch Rollstuhlplätze frei',
   nothingChosen: 'Noch keine Tickets gewählt',
   showTickets: 'Ihre Tickets ein- oder ausblenden',
   singleSeat: 'Einzelplatz',

@@ -13,6 +13,7 @@ export const shopSeatsText = {
   release: 'Release tickets',
   findWheelchair: 'Choose a wheelchair space',
   companionFor: (price: string) => `The companion seat beside it costs ${price}.`,
+  onlyWheelchairs: 'Only wheelchair spaces are left',
   nothingChosen: 'No tickets chosen yet',
   showTickets: 'Show or hide your tickets',
   singleSeat: 'Single seat',

@@ -69,7 +69,6 @@ test(
     expect(plan?.height).toBeGreaterThan(600)
     await expect(phone.basket).toContainText('4 tickets')
     await expectAccessible(page)
-    await page.screenshot({ path: '/tmp/w/scratch/seats/kiosk.png' }) // shot
     await page.reload()
     await expect(phone.basket).toContainText('4 tickets')
     network.isOn = false

@@ -92,7 +92,7 @@ test(
     await test.step('the chosen language carries over to the next role', async () => {
       await page.getByRole('button', { name: 'appearance and sign-out' }).click()
       await page.getByRole('menuitemradio', { name: 'Deutsch' }).click()
-      await page.getByRole('button', { name: catalogues.de.signInText.tours.admin.title }).click()
+      await page.getByRole('button', { name: catalogues.de.tourText.tours.admin.title }).click()
       await expect(page.getByRole('banner')).toContainText('Fergal Dunne')
       await expect(page).toHaveURL(/#\/cluster\/health/)
       await expect(page.locator('html')).toHaveAttribute('lang', 'de')

@@ -56,7 +56,7 @@ test(
     const seat = (n: number) => button(phone, new RegExp(`^Seat ${labels[n]} `))
     await phone.goto(shopPaths.performance(eventId))
     await expect(chosen(phone)).toContainText('You can book up to')
-    await byKeyboard(phone.getByRole('radio', { name: 'Best available' }), 'ArrowLeft')
+    await byKeyboard(phone.getByRole('radio', { name: 'Best seats' }), 'ArrowLeft')
     await pick(phone, 'Seating area', area)
     await pick(phone, 'Row', `Row ${row}`)
     await byKeyboard(seat(1))
@@ -65,12 +65,6 @@ test(
     await byKeyboard(button(phone, 'Continue'))
     await expect(chosen(phone)).toContainText(`Row ${row}, seat ${labels[0]} would be left on its own`)
     await expectAccessible(phone)
-    await shot(phone, 'list')
-    await phone.getByRole('radio', { name: 'Seating plan' }).check()
-    await shot(phone, 'strand')
-    await phone.getByRole('radio', { name: 'Seat list' }).check()
-    await pick(phone, 'Seating area', area)
-    await pick(phone, 'Row', `Row ${row}`) // shot
 
     await byKeyboard(seat(0))
     await expect(chosen(phone)).toContainText('3 tickets')
@@ -88,14 +82,10 @@ test(
   byTouch(inSoak),
   async ({ phone }) => {
     await phone.goto(shopPaths.performance(eventId))
-    await button(phone, /^Add one/)
-      .first()
-      .waitFor() // shot
-    await shot(phone, 'best')
     await button(phone, 'Choose a wheelchair space').tap()
     await expect(chosen(phone)).toContainText(/added the companion seat.*2 tickets/)
-    await shot(phone, 'wheel')
     await button(phone, 'Continue').tap()
+    await expect(phone).toHaveURL(shopPaths.checkout)
     await expect(phone.getByRole('main')).toContainText('Carer')
     await phone.goBack()
 
@@ -104,17 +94,14 @@ test(
     expect(box?.width).toBe(390)
     expect(box?.height).toBeGreaterThan(540)
     await expectAccessible(phone, { isMain: true })
-    await shot(phone, 'held')
     await button(phone, 'Show or hide your tickets').tap()
-    await shot(phone, 'open')
     await button(phone, /^Remove /)
       .first()
       .tap()
     await button(phone, 'Release tickets').tap()
     await expect(button(phone, 'Release tickets')).toBeHidden()
 
-    await button(phone, 'Whole plan').tap() // shot
-    await phone.getByRole('radio', { name: 'Best available' }).check()
+    await phone.getByRole('radio', { name: 'Best seats' }).check()
     await button(phone, /^Add one/)
       .first()
       .tap()
@@ -126,19 +113,10 @@ test(
       await phone.touchscreen.tap(x + width / 2, y + height + below)
     }
     await expect(chosen(phone)).toContainText('Held for')
+    const before = (await pin.boundingBox())?.y
     await touchOwnSeat(8)
     await expect(chosen(phone)).toContainText('1 ticket')
-    await shot(phone, 'zoom')
-    await phone.setViewportSize({ width: 1280, height: 720 })
-    await phone.emulateMedia({ colorScheme: 'light' })
-    await shot(phone, 'desk')
-    await phone.getByRole('radio', { name: 'Best available' }).check()
-    await shot(phone, 'deskbest')
-    await phone.getByRole('radio', { name: 'Seating plan' }).check()
-    await phone.setViewportSize({ width: 390, height: 844 })
-    await phone.waitForTimeout(500)
-    await touchOwnSeat(8)
-    await phone.waitForTimeout(500) // shot
+    await expect.poll(async () => (await pin.boundingBox())?.y).not.toBe(before)
     await touchOwnSeat(40)
     await expect(chosen(phone)).toContainText('No tickets chosen yet')
   },
@@ -147,17 +125,11 @@ test(
 test('an access code opens a performance that is not on sale yet', byTouch(inSoak), async ({ phone }) => {
   await phone.goto(shopPaths.performance('glasshouse-riot'))
   await expect(phone.getByRole('main')).toContainText('Not on sale yet')
-  await shot(phone, 'notyet')
   await phone.locator('summary').tap()
   await phone.getByRole('textbox').fill('friends')
   await phone.keyboard.press('Enter')
   await button(phone, /^Add one/)
     .first()
     .tap()
-  await shot(phone, 'standing')
   await expect(chosen(phone)).toContainText('1 ticket')
 })
-async function shot(p: Page, n: string) {
-  await p.waitForTimeout(400)
-  await p.screenshot({ path: `/tmp/w/scratch/seats/${n}.png` })
-}

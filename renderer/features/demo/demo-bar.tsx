@@ -9,10 +9,9 @@ import { useInventory } from '../../stores/inventory'
 import { signIn } from '../../stores/session'
 import { IconButton } from '../../ui/button'
 import { classes } from '../../ui/classes'
-import { signInText } from '../../ui/text'
 import { failureSentence } from '../../ui/text/failures'
 import { chooseForComputer, computerLanguage, language } from '../../ui/text/language'
-import { onlineShopText, demoText as text } from '../../ui/text/later'
+import { laterText, onlineShopText, demoText as text } from '../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../ui/tours'
 import { useAction } from '../../ui/use-action'
 import { useOpenShop } from '../online-shop/use-open-shop'
@@ -94,7 +93,7 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
               key={tour.role}
               type="button"
               aria-current={isCurrent || undefined}
-              title={signInText.signInAs(tour.user.name)}
+              title={laterText.tourText.signInAs(tour.user.name)}
               onClick={() => void run(tour)}
               className={classes(
                 'flex h-6 items-center gap-1.5 rounded-control px-2 font-[550] outline-offset-0 transition-colors',
@@ -104,7 +103,7 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
               )}
             >
               <tour.Icon size={14} aria-hidden />
-              {signInText.tours[tour.role].title}
+              {laterText.tourText.tours[tour.role].title}
             </button>
           )
         })}
@@ -112,7 +111,7 @@ function Roles({ user, tours }: { user: SessionUser; tours: readonly Tour[] }) {
       {state.status === 'failed' && (
         <p role="alert" className="truncate text-danger">
           {isRefusal(state.failure, 'SIGN_IN_FAILED')
-            ? signInText.typeIt(name)
+            ? laterText.tourText.typeIt(name)
             : failureSentence(state.failure).what}
         </p>
       )}

@@ -2,7 +2,7 @@ import type { GalleryState } from '../../gallery/state'
 import { signedOut } from '../../gallery/troubles'
 
 export const states: Record<string, GalleryState> = {
-  'sign-in/full': { ...signedOut, shows: ({ signInText }) => signInText.tours.cashier.title },
+  'sign-in/full': { ...signedOut, shows: ({ tourText }) => tourText.tours.cashier.title },
   'sign-in/after-midnight': {
     ...signedOut,
     change({ answers }) {

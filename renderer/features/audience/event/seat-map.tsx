@@ -1,5 +1,5 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useCallback, useMemo } from 'react'
+import { type MouseEvent, type ReactNode, useCallback, useEffect, useEffectEvent, useMemo } from 'react'
 import { priceFor } from '../../../sale/rules/offers'
 import { type Size, toPlan, toScreen, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
@@ -43,6 +43,11 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, words, onSeat
   const { boxRef, overRef, view, camera, size, outlines } = useMap({ plan, grid, drawing, words, layOut })
   useGestures(boxRef, view, {})
   const acts = view && mapActs({ plan, outlines, view, size, cursor: -1 })
+  const zoomTo = useEffectEvent((seat: number) => acts?.nearerTo(plan.x[seat] ?? 0, plan.y[seat] ?? 0, true))
+  const pinnedSeat = view && pinned?.seat
+  useEffect(() => {
+    if (pinnedSeat !== undefined) zoomTo(pinnedSeat)
+  }, [pinnedSeat])
 
   function onClick({ clientX, clientY, currentTarget, nativeEvent }: MouseEvent) {
     if (!view) return

@@ -129,7 +129,7 @@ function Chooser({ offer, now }: { offer: ShopOutput<'performance'>; now: ShopOu
                 value={view}
                 options={views.map(view => [view, say.views[view]])}
                 onValue={setView}
-                className="justify-center-safe *:text-base"
+                className="justify-center-safe"
               />
             </div>
           )}

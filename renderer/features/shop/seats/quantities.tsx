@@ -3,7 +3,6 @@ import type { Price } from '#shared/events/event'
 import type { Stock } from '../../audience/event/seating'
 import { Swatch } from '../../audience/event/swatch'
 import { Button, cardLook } from '../parts/controls'
-import { useVenue } from '../state/venue'
 import { money, named, words } from '../words'
 import { companionsOf, ticketsAt, withMore, without } from './draft'
 import type { Choice } from './use-choice'
@@ -16,13 +15,11 @@ export function Quantities(props: { choice: Choice; feeMinor: number; onSpace(se
   const { choice, feeMinor, onSpace } = props
   const { sale, space, currency } = choice
   const { guestText, shopSeatsText: say } = words
-  const { placesAtMost } = useVenue()
   const companion = space === undefined ? undefined : companionsOf(sale.plan, space)[0]
   const companionPrice =
     choice.companionPrices[sale.soldAs[sale.plan.zone[companion ?? -1] ?? -1]?.type.type ?? '']
   const notes = [
     sale.plan.count > 0 && guestText.event.bestSeats,
-    say.limit(placesAtMost),
     feeMinor > 0 && guestText.event.withFee(money(feeMinor, currency)),
   ]
   return (

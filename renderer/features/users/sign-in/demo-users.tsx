@@ -9,6 +9,7 @@ import { classes } from '../../../ui/classes'
 import { FailureCallout } from '../../../ui/failure-callout'
 import { Spinner } from '../../../ui/spinner'
 import { commonText, signInText as text } from '../../../ui/text'
+import { laterText } from '../../../ui/text/later'
 import { type DemoUser, type Tour, toursOf } from '../../../ui/tours'
 import { type ActionState, useAction } from '../../../ui/use-action'
 
@@ -49,7 +50,7 @@ export function DemoUsers({ users }: { users: readonly DemoUser[] }) {
             onClick={() => void run(user, '/')}
             className="min-h-6 text-ink-soft underline enabled:hover:text-accent"
           >
-            {text.signInAs(user.name)}, {commonText.roles[user.role]}
+            {laterText.tourText.signInAs(user.name)}, {commonText.roles[user.role]}
           </button>
         ))}
       </p>
@@ -66,7 +67,7 @@ const tints: Record<Tour['role'], string> = {
 
 function TourCard(props: { tour: Tour; disabled: boolean; onPress(): void; children: ReactNode }) {
   const { role, Icon, user } = props.tour
-  const { title, says } = text.tours[role]
+  const { title, says } = laterText.tourText.tours[role]
   return (
     <button
       type="button"
@@ -85,7 +86,7 @@ function TourCard(props: { tour: Tour; disabled: boolean; onPress(): void; child
       <span className="flex w-full items-center gap-1 border-line border-t pt-3 low:pt-2 text-accent">
         <span className="min-w-0 grow">
           <span className="block narrow:text-meta text-label [overflow-wrap:anywhere]">
-            {text.signInAs(user.name)}
+            {laterText.tourText.signInAs(user.name)}
           </span>
           <span className="block text-ink-faint text-meta">{commonText.roles[role]}</span>
         </span>
@@ -100,8 +101,8 @@ function Failure({ state, name }: { state: ActionState; name: string }) {
   if (state.status !== 'failed' || !isRefusal(state.failure, 'SIGN_IN_FAILED'))
     return <FailureCallout state={state} />
   return (
-    <Callout tone="warn" title={text.typeIt(name)}>
-      {text.typeItNext}
+    <Callout tone="warn" title={laterText.tourText.typeIt(name)}>
+      {laterText.tourText.typeItNext}
     </Callout>
   )
 }

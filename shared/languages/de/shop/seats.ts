@@ -6,7 +6,7 @@ const say = (what: string, next: string): Sentence => ({ what, next })
 
 export const shopSeatsText: Catalogue['shopSeatsText'] = {
   back: 'Zurück zu allen Terminen',
-  views: { best: 'Bestplatz', map: 'Saalplan', list: 'Platzliste' },
+  views: { best: 'Bestplatz', map: 'Saalplan', list: 'Liste' },
   limit: n => `Sie können bis zu ${tickets(n)} je Bestellung buchen.`,
   left: n => `${count(n)} frei`,
   findSeats: 'Plätze suchen',

@@ -6,7 +6,7 @@ const say = (what: string, next: string): Sentence => ({ what, next })
 /** Text for choosing seats in the online shop. */
 export const shopSeatsText = {
   back: 'Back to all dates',
-  views: { best: 'Best available', map: 'Seating plan', list: 'Seat list' },
+  views: { best: 'Best seats', map: 'Seating plan', list: 'List' },
   limit: (n: number) => `You can book up to ${tickets(n)} in one order.`,
   left: (n: number) => `${count(n)} left`,
   findSeats: 'Find seats',

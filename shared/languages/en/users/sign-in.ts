@@ -12,15 +12,6 @@ export const signInText = {
 
   who: 'What would you like to try?',
   demo: 'This is a demo venue. Nothing here is real.',
-  tours: {
-    cashier: { title: 'Sell tickets', says: 'Choose seats and take payment in three clicks.' },
-    manager: { title: 'See revenue', says: 'See live charts of sales for today and this season.' },
-    admin: { title: 'Check the cluster', says: 'Review its health, backups and fault tolerance.' },
-  },
-  /** For a demo user whose password was changed. */
-  typeIt: (name: string) => `${name}’s password was changed.`,
-  typeItNext: 'Enter it on the right.',
-  signInAs: (name: string) => `Sign in as ${name}`,
 
   title: 'Sign in',
   till: (terminalId: string) => `Till ${terminalId}`,

@@ -36,7 +36,7 @@ export function useChoice(
   const [, navigate] = useLocation()
   const basket = useVisit(state => state.basket)
   const [edited, setEdited] = useState<Draft>()
-  const [outcome, setOutcome] = useState<{ failure?: unknown; hint?: Sentence }>({})
+  const [outcome, setOutcome] = useState<{ failure?: unknown; hint?: Sentence | undefined }>({})
   const [isBusy, setBusy] = useState(false)
 
   const plan = useMemo(() => planOfInventory(seats), [seats])

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator } from '@playwright/test'
+import { first } from '../../renderer/gallery/first'
 import { expectAccessible } from '../drivers/accessible'
 import { expect } from '../fixtures'
 import { journey } from '../hosts'
@@ -15,12 +16,12 @@ test(
   inBrowser(journey),
   async ({ phone, shop: { staff } }) => {
     async function sold(): Promise<number[]> {
-      for await (const item of await staff.events.feed({}))
-        if (item.kind === 'snapshot')
-          return ['salt-road-2', 'salt-road-3'].map(
-            id => item.value.find(row => row.eventId === id)?.sold ?? Number.NaN,
-          )
-      return []
+      const feed = await first(staff.events.feed({}))
+      const rows = feed.kind === 'snapshot' ? feed.value.events : []
+      return rows
+        .filter(({ eventId }) => /^salt-road-[23]$/.test(eventId))
+        .sort((a, b) => a.eventId.localeCompare(b.eventId))
+        .map(row => row.sold)
     }
     async function arriveAt(title: string) {
       await expect(heading(phone)).toHaveText(title)

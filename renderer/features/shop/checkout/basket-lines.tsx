@@ -26,7 +26,7 @@ export function BasketLines({ basket: { lines, currency } }: { basket: CustomerB
           {text.basket.change}
         </Link>
       </div>
-      <ul className="grid gap-1">
+      <ul className="grid gap-2.5">
         {lines
           .filter(line => line.eventId === eventId)
           .map(line => (

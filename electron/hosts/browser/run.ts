@@ -65,10 +65,14 @@ async function run(flags: Flags): Promise<number> {
   return 0
 }
 
-/** The build puts this module into `out/main`, or into a folder of chunks below it. */
+/**
+ * The build puts this module into `out/main`, or into a folder of chunks below it. Under `npm run dev` it runs from
+ * source, and uses the last build if there is one.
+ */
 function pageFolder(): string {
-  const beside = join(import.meta.dirname, '..', 'renderer')
-  return existsSync(beside) ? beside : join(import.meta.dirname, '..', '..', 'renderer')
+  const at = (folder: string) => join(import.meta.dirname, folder)
+  const places = ['../renderer', '../../renderer', '../../../out/renderer', '../../../renderer']
+  return places.map(at).find(existsSync) ?? at('../../renderer')
 }
 
 /** Runs the application in this process, which owns the data folder. */

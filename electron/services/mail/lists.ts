@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { MailList, MailRow } from '#shared/mail/contract'
 import { getPrefix, rangeAt } from '../../cluster/etcd/txn'
 import { keyspace, type StoredMail } from '../../data/keyspace'
@@ -12,6 +13,8 @@ type MailListDependencies = Uses<'connection' | 'replica'>
 
 /** The maximum number of messages that the outbox lists for each `MailFolder`. */
 const listedAtMost = 50
+/** Each row costs two reads, and in an on-sale rush the outbox never stops changing. */
+const longList = { messages: 10, pauseMs: 3_000 }
 
 export const newestFirst = async (
   { connection }: MailListDependencies,
@@ -108,7 +111,9 @@ export async function* follow(
   try {
     while (!signal?.aborted) {
       const known = changes.state()
-      yield await read()
+      const list = await read()
+      yield list
+      if (list.messages.length > longList.messages) await sleep(longList.pauseMs, undefined, { ref: false })
       await changes.changed(known, signal)
     }
   } finally {

@@ -30,7 +30,7 @@ export const paymentsCapability = capability({
   alsoIn: ['training'],
   start(terminal: Terminal & Needs) {
     const steps = async () => ((await terminal.unattended?.()) ?? terminal).selling
-    const parts: PaymentParts = { ...terminal, steps, inTurn: createTurns() }
+    const parts: PaymentParts = { ...terminal, steps, ...createTurns() }
     terminal.mail?.addWriter(notTakenWriter(parts))
     const service: Service<'payments', 'emailLink' | 'check' | 'refundPerformance' | 'dismiss'> = {
       emailLink: (by, input) => emailLink(parts, by, input),

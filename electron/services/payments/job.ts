@@ -24,6 +24,8 @@ const polling = { checkoutMs: 15_000, oftenMs: minuteMs, rarelyMs: 10 * minuteMs
 const headStartMs = 30_000
 const retries = { firstMs: 2_000, longestMs: 5 * minuteMs }
 const tasksAtOnce = 8
+/** A run looks at every request, so with this many it no longer follows each change at once. */
+const rush = { requests: 20, pauseMs: 500 }
 
 interface Task {
   name: string
@@ -58,7 +60,11 @@ export function keepPayments(parts: PaymentParts): BackgroundJob {
   const links = () => [...keptOf(replica.state, paymentRequest).values()]
 
   async function linkTasks(): Promise<Task[]> {
-    const unread = links().filter(one => payable.get(orderKey(one.orderId))?.requestId !== one.requestId)
+    // A customer who has come back from Stripe's page is already finishing their own payment.
+    const unread = links().filter(
+      ({ orderId, requestId, checkout }) =>
+        payable.get(orderKey(orderId))?.requestId !== requestId && !(checkout && parts.isInTurn(orderId)),
+    )
     const entries = unread.map(request => ({ request, entry: { requestId: request.requestId, untilMs: 0 } }))
     // Entries are added before the read, so that a change during the read drops them again.
     for (const { request, entry } of entries) payable.set(orderKey(request.orderId), entry)
@@ -168,7 +174,8 @@ export function keepPayments(parts: PaymentParts): BackgroundJob {
       if (anew || edited.size > 0) payable.clear()
       const hasChanged = [...orders].filter(key => payable.delete(key)).length > 0
       const watched = [paymentRequest, queuedRefund, refundBatch, era, config.stripe]
-      if (anew || hasChanged || watched.some(({ name }) => kinds.has(name))) job.soon(1)
+      if (anew || hasChanged || watched.some(({ name }) => kinds.has(name)))
+        job.soon(keptOf(replica.state, paymentRequest).size > rush.requests ? rush.pauseMs : 1)
     }),
   })
   stripe.onSimulatedEvent(() => {

@@ -94,9 +94,10 @@ export const reviewLink = (
     if (isWanted && !sessions.some(isOver)) return
     const intentIds = await close(parts, checkout ? sessions : await deactivate(parts, request))
     for (const intentId of intentIds) await reconcile(parts, intentId)
-    const order = await findOrder(parts, orderId)
+    // A Checkout Session is neither emailed nor replaced.
+    const order = checkout ? undefined : await findOrder(parts, orderId)
     if (order && restMinor(order) === 0) await dropLinkMails(parts, orderId)
-    if (checkout || intentIds.length === 0 || !isPayable(parts, order, request) || order.status === 'paying')
+    if (intentIds.length === 0 || !isPayable(parts, order, request) || order.status === 'paying')
       return void (await parts.connection.txn({ compare: [isUnchanged], success: [remove(isUnchanged.key)] }))
     const next = await createLink(parts, order, newId())
     await store(

@@ -19,6 +19,8 @@ export interface PaymentParts extends TerminalParts {
   steps(): Promise<SellingService>
   /** Runs the work for one PaymentIntent or one order after any earlier work for it on this till. */
   inTurn<T>(key: string, work: () => Promise<T>): Promise<T>
+  /** Whether `inTurn` has unfinished work for this key. */
+  isInTurn(key: string): boolean
 }
 
 /** The customer, who pays without a cashier. */
@@ -55,12 +57,14 @@ export function isRecovering({ state, epoch }: { state: ReplicaState; epoch: str
   return restoreEpoch !== undefined && (restoreEpoch.round !== undefined || restoreEpoch.clusterId !== epoch)
 }
 
-/** Returns `PaymentParts.inTurn`. */
-export function createTurns(): PaymentParts['inTurn'] {
+export function createTurns(): Pick<PaymentParts, 'inTurn' | 'isInTurn'> {
   const last = new Map<string, Promise<unknown>>()
-  return (key, work) => {
-    const result = (last.get(key) ?? Promise.resolve()).then(work, work)
-    last.set(key, result)
-    return result.finally(() => last.get(key) === result && last.delete(key))
+  return {
+    inTurn(key, work) {
+      const result = (last.get(key) ?? Promise.resolve()).then(work, work)
+      last.set(key, result)
+      return result.finally(() => last.get(key) === result && last.delete(key))
+    },
+    isInTurn: key => last.has(key),
   }
 }

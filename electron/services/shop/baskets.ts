@@ -41,6 +41,12 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
     return left + access
   }
 
+  let working = 0
+  function counted<T>(work: Promise<T>): Promise<T> {
+    working++
+    return work.finally(() => working--)
+  }
+
   const room = createWaitingRoom<ShopVisit>(clock, {
     basketOf: visit => countsOf(baskets.of(visit)?.lines ?? []),
     unpaidOf: ({ orders }) =>
@@ -52,6 +58,7 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
       ),
     leftOf,
     basketAtMost,
+    working: () => working,
   })
   signal.addEventListener('abort', room.close)
 
@@ -113,7 +120,9 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
       queuedWith.set(visit, position ? wanted : [])
       if (position) return { basket: shown(visit), waiting: { position } }
       if (held.size === 0) visit.isExtended = false
-      await baskets.choose(visit, wanted)
+      const choosing = baskets.choose(visit, wanted)
+      // Changes need no admission, so counting them would let a few visitors hold up the queue.
+      await (held.size === 0 ? counted(choosing) : choosing)
       room.endPass(visit)
       return { basket: shown(visit) }
     },
@@ -121,7 +130,7 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
     /** The seats count towards the share without a gap, although the replica shows the order a moment later. */
     async whileOrdering<T>(visit: ShopVisit, seats: SeatCounts, order: () => Promise<T>): Promise<T> {
       room.givePass(visit, seats)
-      const made = await order()
+      const made = await counted(order())
       await caughtUp(parts)
       room.endPass(visit)
       return made

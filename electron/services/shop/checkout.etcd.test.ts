@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Event } from '#shared/events/event'
+import { auditKeyspace } from '../../checks/audit/audit-keyspace'
 import { allUnder } from '../../cluster/etcd/all-under'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -36,7 +37,7 @@ it('creates an order in one transaction with its Checkout Session or its email, 
   const gift = { code: 'GIFT-1234-5678', amountMinor: 40_00, currency: 'EUR' }
   await venue.staff.codes.issueGift({ operationId: newId(), ...gift })
   const byCard = idOf(await order(venue.visitor(), seats(0)))
-  const byGift = idOf(await order(venue.visitor(), seats(2), { codes: [gift.code] }))
+  const byGift = idOf(await order(venue.visitor(), seats(1), { codes: [gift.code] }))
   const createdAt = async (prefix: string) => (await allUnder(venue.keys, prefix))[0]?.createRevision
   expect([
     await createdAt(keyspace.paymentRequest.key(byCard)),
@@ -66,11 +67,21 @@ it('gives the same order and payment page when `pay` is repeated after the clust
   expect(venue.stripe.sessions()).toHaveLength(1)
 })
 
+it('has its Checkout Sessions checked by the audit', async () => {
+  await using venue = await startShopVenue()
+  const key = keyspace.paymentRequest.key(idOf(await order(venue.visitor(), seats(0))))
+  const { value = '' } = (await venue.keys.get(key)) ?? {}
+  const store = (text: string) => venue.keys.txn({ compare: [], success: [put(key, text)] })
+  await store(value.replace('"giftMinor":0', '"giftMinor":-1'))
+  expect((await auditKeyspace(venue.keys)).violations).toMatchObject([{ keys: [key] }])
+  await store(value)
+})
+
 it('never gives out the link of somebody else’s order', async () => {
   await using venue = await startShopVenue()
   const orderId = idOf(await order(venue.visitor(), seats(0)))
   const stranger = venue.visitor()
-  const form = await formFor(stranger, seats(2))
+  const form = await formFor(stranger, seats(1))
   await expect(stranger.pay({ ...form, orderId })).rejects.toMatchObject({ code: 'HOLD_EXPIRED' })
   expect((await stranger.visit({})).orders).toEqual([])
 })
@@ -78,7 +89,7 @@ it('never gives out the link of somebody else’s order', async () => {
 it('stores nothing about a customer until they pay, and nothing after they are erased', async () => {
   await using venue = await startShopVenue()
   const visitor = venue.visitor()
-  const [paid, late] = [await order(visitor, seats(0)), await order(visitor, seats(2))]
+  const [paid, late] = [await order(visitor, seats(0)), await order(visitor, seats(1))]
   const listed = async () => JSON.stringify(await told(venue.staff.pickUps.list({ eventId })))
   expect([await naming(venue), (await listed()).includes(idOf(late))]).toEqual([[], false])
 
@@ -137,7 +148,7 @@ it.each(Object.entries(overtaken))(
 it('keeps overdue seats until Stripe has said whether they were paid for', async () => {
   await using venue = await startShopVenue()
   const made = await order(venue.visitor(), seats(0))
-  await order(venue.visitor(), seats(2))
+  await order(venue.visitor(), seats(1))
   const paidSession = new RegExp(`${venue.stripe.sessions()[0]?.id}|events|payment_intents`)
   const recover = venue.stripe.fail(paidSession, 500, { times: 1_000 })
   await payAtStripe(venue, made)

@@ -8,7 +8,7 @@ interface Visitor {
 
 /** A performance with a share of 100 seats. Visitors take their seats as soon as they may. */
 function openRoom() {
-  const shop = { nowMs: 0, left: 600, tick: () => {} }
+  const shop = { nowMs: 0, left: 600, working: 0, tick: () => {} }
   const clock = {
     now: () => shop.nowMs,
     monotonic: () => shop.nowMs,
@@ -24,6 +24,7 @@ function openRoom() {
     shareOf: () => 100,
     leftOf: () => shop.left,
     basketAtMost: () => 10,
+    working: () => shop.working,
   })
   function ask(visitor: Visitor, seats: number): number | undefined {
     const position = room.ask(visitor, counts(seats))
@@ -83,8 +84,19 @@ it('admits twenty visitors a second', () => {
   const crowd = Array.from({ length: 50 }, (_, n) => ({ device: `address ${n}`, seats: 0 }))
   const admitted = () => crowd.filter(visitor => !ask(visitor, 1)).length
   expect(admitted()).toBe(20)
-  pass(500)
+  many(5, () => pass(100))
   expect(admitted()).toBe(30)
+})
+
+it('admits nobody while the till is behind with its work', () => {
+  const { shop, ask, pass, arrive } = openRoom()
+  shop.working = 8
+  const [first, second] = [arrive(2), arrive(2)]
+  expect(seatsOf([first, second])).toBe(0)
+  shop.working = 7
+  pass(100)
+  shop.working = 8
+  expect([ask(first, 2), ask(second, 2)]).toEqual([undefined, 1])
 })
 
 it('lets others pass a visitor who is away, but keeps that visitor’s place', () => {

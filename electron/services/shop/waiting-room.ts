@@ -16,10 +16,14 @@ export interface Shop<Visitor extends { device: string }> {
   leftOf(eventId: string): number
   /** The most seats that one basket can have. */
   basketAtMost(): number
+  /** How many holds and orders the till is working on. */
+  working(): number
 }
 
 /** Stripe accepts 25 requests a second for one endpoint, and a till has a cashier to serve. */
 const admissionsPerSecond = 20
+/** If the till falls behind, visitors wait in the queue, where they see their position, rather than for a response. */
+const workingAtMost = 8
 const admitEveryMs = 100
 /** An admitted visitor has this long to choose the seats. */
 const passMs = 30_000
@@ -36,11 +40,11 @@ interface Place {
 }
 
 /**
- * Lets visitors take seats in order of arrival, within two limits: the rate at which the shop can serve them, and the
+ * Lets visitors take seats in order of arrival, within two limits: the pace at which the shop can serve them, and the
  * share of each performance that may be unpaid.
  *
  * Each address may hold one full basket. Whatever addresses hold beyond that comes out of half the share, so a crowd
- * behind one address gets in, but a few addresses can never fill the share.
+ * behind one address gets in, but filling the other half takes an address for each basket.
  */
 export function createWaitingRoom<Visitor extends { device: string }>(clock: Clock, shop: Shop<Visitor>) {
   const queue = new Map<Visitor, Place>()
@@ -84,6 +88,7 @@ export function createWaitingRoom<Visitor extends { device: string }>(clock: Clo
     }
     const [shareOf, leftOf] = [remembered(shop.shareOf), remembered(shop.leftOf)]
     const full = new Set<string>()
+    let capacity = workingAtMost - shop.working()
     for (const [visitor, place] of queue) {
       const silentMs = place.listeners.size > 0 ? 0 : nowMs - place.seenMs
       if (silentMs > absence.goneMs) queue.delete(visitor)
@@ -91,7 +96,7 @@ export function createWaitingRoom<Visitor extends { device: string }>(clock: Clo
       const extra = extraOf(visitor, place.wanted)
       // There is nothing left to wait for, and the visitor should be told.
       if (extra.some(([eventId, count]) => leftOf(eventId) < count)) leave(visitor)
-      if (!queue.has(visitor) || credit.admissions < 1) continue
+      if (!queue.has(visitor) || credit.admissions < 1 || capacity < 1) continue
       if (
         extra.some(
           ([eventId, count]) => unpaid.crowdedWith(eventId, visitor.device, count) > shareOf(eventId) / 2,
@@ -105,6 +110,7 @@ export function createWaitingRoom<Visitor extends { device: string }>(clock: Clo
       for (const [eventId] of over) full.add(eventId)
       if (over.length > 0) continue
       credit.admissions--
+      capacity--
       unpaid.add(visitor.device, extra)
       givePass(visitor, place.wanted)
       leave(visitor)

@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test'
+import { type Interactions, interactionsOf, watchInteractions } from '../../electron/tools/bench/interactions'
 import { launchBrowser, startBrowserTill } from '../drivers/browser-host'
 import { temporaryDataDir } from '../drivers/till'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 import type { Figure } from './figure'
 import { type Footprint, footprintOf } from './footprint'
-import { type Interactions, interactionsOf, watchInteractions } from './interactions'
 import { quantile } from './statistics'
 
 /** How many sales it takes for the page to load everything, and for the browser to compile the page's hot code. */

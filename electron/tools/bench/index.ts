@@ -26,6 +26,10 @@ const benches: Record<string, { summary: string; load(): Promise<CliCommand['run
     summary: 'a door’s time for a verdict; then doors scan every ticket twice while nodes and links die',
     load: async () => (await import('./door')).benchDoor,
   },
+  rush: {
+    summary: 'an on-sale rush at the online shop, through Caddy, while a cashier sells',
+    load: async () => (await import('./rush')).benchRush,
+  },
   start: {
     summary: 'a second npm start to a counter that answers, beside bare etcd and a bare page',
     load: async () => (await import('./start')).benchStart,
@@ -66,13 +70,15 @@ ${Object.entries(benches)
   --pairs N          how many pairs, at least 12 for a figure to be quoted (12); for years and beside: how many rounds (5, 3)
   --nodes N          how many nodes, where that can be chosen: 1, 3 or 5 (3)
   --sold N           for slope and years: how many orders the fullest cluster has (500000); for report and beside: how many there are (100000, 142000)
-  --tickets N        for report: over how many tickets each is read (5000000); for door: how many are sold (10000)`,
+  --tickets N        for report: over how many tickets each is read (5000000); for door: how many are sold (10000); for rush: how many seats (1200)
+  --kill             for rush: kill and restart the shop’s till partway through`,
   options: {
     clients: { type: 'string' },
     pairs: { type: 'string' },
     nodes: { type: 'string' },
     sold: { type: 'string' },
     tickets: { type: 'string' },
+    kill: { type: 'boolean' },
   },
 
   async run(invocation) {

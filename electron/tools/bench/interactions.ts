@@ -21,19 +21,19 @@ export async function watchInteractions(page: Page): Promise<void> {
   await page.evaluate(() => {
     const longest = new Map<number, number>()
     const { interactionCount = 0 } = performance as { interactionCount?: number }
-    Object.assign(window, { interactions: { from: interactionCount, longest } })
+    Object.assign(globalThis, { interactions: { from: interactionCount, longest } })
     new PerformanceObserver(list => {
-      for (const entry of list.getEntries() as (PerformanceEntry & { interactionId?: number })[]) {
+      for (const entry of list.getEntries() as { duration: number; interactionId?: number }[]) {
         const { interactionId = 0, duration } = entry
         if (interactionId > 0) longest.set(interactionId, Math.max(duration, longest.get(interactionId) ?? 0))
       }
-    }).observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit)
+    }).observe({ type: 'event', durationThreshold: 16 } as never)
   })
 }
 
 export async function interactionsOf(page: Page): Promise<Interactions> {
   const { count, slowMs } = await page.evaluate(() => {
-    const { from, longest } = (window as unknown as WatchedWindow).interactions
+    const { from, longest } = (globalThis as unknown as WatchedWindow).interactions
     const { interactionCount = 0 } = performance as { interactionCount?: number }
     return { count: interactionCount - from, slowMs: [...longest.values()] }
   })

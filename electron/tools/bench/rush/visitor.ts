@@ -1,11 +1,9 @@
 import { once } from 'node:events'
-import { type ClientHttp2Session, connect, type OutgoingHttpHeaders } from 'node:http2'
-import { buffer } from 'node:stream/consumers'
+import { type ClientHttp2Session, connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from 'node:http2'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { SecureContext } from 'node:tls'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { createORPCClient } from '@orpc/client'
-import { RPCLink } from '@orpc/client/fetch'
 import { newId } from '#shared/base/ids'
 import type { ShopClient } from '#shared/shop/contract'
 import { shopPaths, visitHeader } from '#shared/shop/paths'
@@ -38,8 +36,15 @@ const decoders: Record<string, (body: Buffer) => Buffer> = { br: brotliDecompres
 
 async function send(session: ClientHttp2Session, headers: OutgoingHttpHeaders, body?: string) {
   const stream = session.request({ 'accept-encoding': 'gzip, br', ...headers })
-  const [[response], bytes] = await Promise.all([once(stream.end(body), 'response'), buffer(stream)])
-  return { status: Number(response[':status']), bytes, decode: decoders[response['content-encoding']] }
+  const chunks: Buffer[] = []
+  stream.on('data', chunk => chunks.push(chunk)).end(body)
+  let response: IncomingHttpHeaders = {}
+  stream.once('response', given => {
+    response = given
+  })
+  await once(stream, 'close')
+  const decode = decoders[response['content-encoding'] ?? ''] ?? (bytes => bytes)
+  return { status: Number(response[':status']), text: () => decode(Buffer.concat(chunks)).toString() }
 }
 
 /** The `n`th visitor's browser: one HTTP/2 connection from an address of its own. */
@@ -54,13 +59,17 @@ function openBrowser({ venue, secureContext }: Crowd, n: number) {
     origin: url,
     [visitHeader]: newId(),
   }
-  async function fetch(request: Request) {
-    const path = new URL(request.url).pathname
-    const { status, bytes, decode } = await send(session, { ...headers, ':path': path }, await request.text())
-    return new Response(decode?.(bytes) ?? bytes, { status, headers: { 'content-type': 'application/json' } })
+  /** oRPC's own link would take much of the processor time that the till needs. */
+  async function call([name]: readonly string[], json: unknown) {
+    const path = `${shopPaths.calls}/${name}`
+    const { status, text } = await send(session, { ...headers, ':path': path }, JSON.stringify({ json }))
+    // Caddy's own errors have no body.
+    const answer = JSON.parse(text() || '{}').json ?? {}
+    if (status !== 200) throw Object.assign(new Error(`${status} for ${path}`), { code: answer.code })
+    return answer
   }
   return {
-    shop: createORPCClient(new RPCLink({ url: url + shopPaths.calls, fetch })) as ShopClient,
+    shop: createORPCClient({ call }) as ShopClient,
     async load(path: string) {
       const { status } = await send(session, { ':path': path })
       if (status !== 200) throw new Error(`${status} for ${path}`)

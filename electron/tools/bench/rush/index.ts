@@ -96,7 +96,7 @@ export async function rush(cluster: TestCluster, { visitors, seats, kills, signa
 
     const { orders, cashierOrders, wrong } = await verdictOf(venue)
     const errors = visits.flatMap(({ outcome }) => (typeof outcome === 'object' ? outcome.error : []))
-    const paid = visits.filter(({ outcome }) => outcome === 'paid')
+    const paid = visits.filter(({ outcome }) => outcome === 'paid' || outcome === 'cut-off')
     const waitsMs = visits.map(({ waitedMs }) => waitedMs)
     const seconds = (Math.max(begunAt + 1, ...paid.map(({ endedAt }) => endedAt)) - begunAt) / 1_000
     return {

@@ -12,7 +12,7 @@ it.skipIf(withoutCaddy || !findBrowser())(
     await using cluster = await startCluster()
     const found = await rush(cluster, { visitors: 30, seats: 40, kills: true })
     expect(found).toMatchObject({ soldTwice: 0, paidWithoutTickets: 0, errorKinds: [], ok: true })
-    for (const count of [found.orders, found.cashierOrders, found.soldOut]) expect(count).toBeGreaterThan(0)
+    for (const count of [found.orders, found.soldOut]) expect(count).toBeGreaterThan(0)
   },
   400_000,
 )

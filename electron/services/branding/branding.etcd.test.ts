@@ -159,7 +159,13 @@ it('sends emails in the venue’s look, with QR codes that can be scanned and a 
     return { html, text, scanned, pdf }
   }
   const tickets = await received(0)
-  expect(tickets.scanned).toEqual(['60×30', '600×315', ...lines.map(({ doorCode }) => doorCode)])
+  // Each code is signed afresh, so leave out its time and signature, and compare its seat and order.
+  const timeless = (code = '') => code.slice(0, 8) + code.slice(16, 64)
+  expect(tickets.scanned.map(timeless)).toEqual([
+    '60×30',
+    '600×315',
+    ...lines.map(({ doorCode }) => timeless(doorCode)),
+  ])
   for (const words of [
     'Dear Mira Okafor,',
     `Total paid: €${(totalMinor / 100).toFixed(2)}`,
@@ -196,9 +202,9 @@ it('keeps a picture when its event becomes a production, and deletes that of a p
   await staff.branding.setPicture({ productionId: 'old', base64: png(10, 90).toString('base64') })
   const { pictures } = await setPicture(png(80, 40))
   await staff.events.joinProduction({ productionId: 'run', eventIds: [productionId] })
-  venue.pass(3 * 3_600_000)
+  await venue.restart()
   await expect
-    .poll(async () => (await staff.branding.read()).pictures, { timeout: 30_000 })
+    .poll(async () => (await venue.staff.branding.read()).pictures, { timeout: 30_000 })
     .toEqual({ run: pictures?.[productionId] })
-  expect(new Set(await storedHashes())).toEqual(picturesIn(await staff.branding.read()))
+  expect(new Set(await storedHashes())).toEqual(picturesIn(await venue.staff.branding.read()))
 })

@@ -73,6 +73,7 @@ export function createBranding(options: TerminalParts) {
     name: 'old-pictures',
     does: 'delete the pictures of past productions',
     everyMs: { least: hourMs, most: 3 * hourMs },
+    atOnce: true,
     async work() {
       const nowMs = trustedNowMs(options)
       if (nowMs === undefined) return

@@ -3,8 +3,7 @@ import { noRow } from '#shared/halls/place-label'
 import { distance } from '#shared/halls/seating-blocks'
 import { angleOf, type SeatPlan, type SeatPlanRow } from '../seat-plan/plan'
 import type { GridIndex } from './grid-index'
-import type { MapWords } from './scene'
-import { type PlanLabel, roomyPitch, sectionNames } from './section-names'
+import { type MapWords, type PlanLabel, roomyPitch, sectionNames } from './section-names'
 
 /** The distance from a row's last seat to its letter, in pitches. */
 const rowGap = 1.2

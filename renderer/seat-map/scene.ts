@@ -3,7 +3,7 @@ import type { Camera, Size } from './camera'
 import type { GridIndex } from './grid-index'
 import type { SectionOutline } from './outlines'
 import type { Palette } from './palette'
-import type { PlanLabel } from './section-names'
+import type { MapWords, PlanLabel } from './section-names'
 
 export type CanvasContext = CanvasRenderingContext2D
 
@@ -26,13 +26,6 @@ export interface SeatDrawing {
   drawSections?(ctx: CanvasContext, scene: Scene, size: Size): Generator<void, void>
   /** Absent if the seats never change. */
   changes?: SeatChanges
-}
-
-/** The text that is drawn on the plan. */
-export interface MapWords {
-  /** Translates a name that the venue has entered. */
-  named(stored: string): string
-  planText: { level(name: string): string; places(capacity: number): string }
 }
 
 /** Everything needed to draw the seating plan, except the camera. */

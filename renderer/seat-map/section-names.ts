@@ -3,7 +3,13 @@ import { boxAround, pointsOf } from '#shared/halls/edits/geometry'
 import type { BoundingBox, PlanArea, SeatPlan, SeatPlanRow } from '../seat-plan/plan'
 import { grown } from './camera'
 import type { GridIndex } from './grid-index'
-import type { MapWords } from './scene'
+
+/** The text that is drawn on the plan. */
+export interface MapWords {
+  /** Translates a name that the venue has entered. */
+  named(stored: string): string
+  planText: { level(name: string): string; places(capacity: number): string }
+}
 
 /**
  * At or above this pitch (in CSS pixels), a name is no taller than a row. Below it, the name stops shrinking and so needs

@@ -15,8 +15,8 @@ import { createMapView, type MapViewport } from './map-view'
 import { outlinesOf, type SectionOutline } from './outlines'
 import { createMapPainter, type MapPainter } from './painter'
 import { type Palette, readPalette } from './palette'
-import type { MapWords, SeatDrawing, SeatMapModel } from './scene'
-import { roomyPitch } from './section-names'
+import type { SeatDrawing, SeatMapModel } from './scene'
+import { type MapWords, roomyPitch } from './section-names'
 
 export interface MapOptions<Layout extends MapLayout> {
   plan: SeatPlan

@@ -10,7 +10,7 @@ import { createBoard } from '../../../seat-map/occupancy/board'
 import { type AreaPlace, look } from '../../../seat-map/occupancy/looks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { zoneColour } from '../../../seat-map/palette'
-import type { MapWords } from '../../../seat-map/scene'
+import type { MapWords } from '../../../seat-map/section-names'
 import { marksOf, type SeatPlan, seatKinds } from '../../../seat-plan/plan'
 
 /** A ticket type with the number of places available and, if it has seats, their colour. */

@@ -71,7 +71,9 @@ it('completes an interrupted American demo as a venue that adds tax, balances an
         return `${channel}: ${feesIn(line).map(({ name }) => name)}`
       }),
   )
-  expect(new Set(kinds)).toEqual(new Set(['counter: Facility fee', 'phone: Facility fee,Booking fee']))
+  expect(new Set(kinds)).toEqual(
+    new Set(['counter: Facility fee', 'online: Facility fee,Booking fee', 'phone: Facility fee,Booking fee']),
+  )
   expect(sold.find(({ invoice, taxExemption }) => invoice && taxExemption)?.invoice?.buyer).toMatchObject({
     name: 'Ridgeview School',
     state: 'MN',

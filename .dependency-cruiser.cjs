@@ -143,6 +143,8 @@ const mayImport = {
   ],
   'renderer/declared': ['renderer/stores', 'renderer/ui'],
   'renderer/features': [
+    // The gallery's examples show the demo's drawings.
+    'resources/demo/pictures',
     'renderer/declared',
     // A rule below ensures that only a feature's `gallery.ts` imports the gallery.
     'renderer/gallery',

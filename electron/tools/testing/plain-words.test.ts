@@ -17,7 +17,7 @@ const exempt = [
   /^(computers\/screens|refusals\/(cluster|computers)|reports\/tables|logs|finding) /,
   /^computers\/second-cluster (selling|needsCode|sides|keep|which|consequence|chosen|outcomes)\b/,
   /^app (screens\.cluster|nodes\.|noQuorum\.title$)/,
-  /^users\/sign-in tours\.admin/,
+  /^users\/tours tours\.admin/,
   /^halls\/typing word\./,
   /^refusals\/base '?node/,
 ]

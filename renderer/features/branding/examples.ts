@@ -6,9 +6,9 @@ export const exampleBranding = {
   phone: '0431 555 0100',
   email: 'karten@hafen.example',
   website: 'https://hafen.example',
-  hours: 'Montag bis Samstag, 10 bis 19 Uhr',
+  hours: 'Mo–Sa 10–19 Uhr',
   terms: 'Jedes Ticket gilt für eine Person.\n\nBei einer Absage erstatten wir den vollen Preis.',
-  privacy: 'Wir verwenden Ihre Daten nur für Ihre Bestellung.',
+  privacy: 'Ihre Daten verwenden wir nur für Ihre Bestellung.',
   logo: logoHash,
   pictures: { 'salt-road': { large: posterHash, small: posterHash } },
 } satisfies Branding

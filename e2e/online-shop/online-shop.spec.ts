@@ -50,7 +50,10 @@ test(
       await expect(main).not.toContainText('CAMPUS27')
     })
 
+    await press('Pause sales')
+    await expect(main).toContainText('Sales paused')
     await press('Switch off')
+    await main.getByRole('button', { name: /^Take the shop offline/ }).click()
     await expect.poll(() => fetch(url).catch(() => 'closed')).toBe('closed')
     await main.getByRole('link', { name: 'Prices', exact: true }).click()
     const student = main.getByRole('listitem').filter({ hasText: 'Student' }).getByLabel('Sell online')

@@ -79,6 +79,18 @@ test('a forged return gives no tickets, and an unpaid order can be cancelled', s
   await expect(heading(phone)).toHaveText('This order was not completed')
 })
 
+test('a customer who turns back from the payment page can change the order', soak, async ({ phone }) => {
+  await checkOut(phone)
+  const basket = phone.getByRole('region', { name: 'Your basket' }).getByRole('listitem')
+  const before = await basket.allTextContents()
+  await button(phone, 'Pay €64.00').click()
+  await link(phone, 'Go back without paying').click()
+  await button(phone, 'Change order').click()
+  await expect(heading(phone)).toHaveText('Checkout')
+  await expect(basket).toHaveText(before)
+  await expect(phone.getByLabel('Full name')).toHaveValue('Nora Keane')
+})
+
 test('neither the back button nor a second tab pays twice', soak, async ({ phone }) => {
   const same = await checkOut(phone)
   const tab = await phone.context().newPage()

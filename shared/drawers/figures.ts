@@ -37,6 +37,7 @@ export function totalOf(all: readonly Partial<PostingFigures>[]): PostingFigures
   const total = (field: `${'fees' | 'discounts' | 'rounding' | 'held'}Minor` | 'vouchers' | 'reprints') =>
     sum(all.map(figures => figures[field] ?? 0))
   const rebookedMinor = sum(all.map(figures => figures.rebookedMinor ?? 0))
+  const stripeMinor = sum(all.map(figures => figures.stripeMinor ?? 0))
   const inDrawer = merged(
     all.flatMap(figures => figures.inDrawer ?? []),
     tallied,
@@ -75,6 +76,7 @@ export function totalOf(all: readonly Partial<PostingFigures>[]): PostingFigures
     roundingMinor: total('roundingMinor'),
     heldMinor: total('heldMinor'),
     ...(rebookedMinor !== 0 && { rebookedMinor }),
+    ...(stripeMinor !== 0 && { stripeMinor }),
     vouchers: total('vouchers'),
     reprints: total('reprints'),
   }

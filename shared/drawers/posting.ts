@@ -61,7 +61,7 @@ export const figures = z.looseObject({
   heldMinor: signed,
   /** The part of the tickets and fees that replaces tickets of a cancelled performance. Absent if there is none. */
   rebookedMinor: signed.optional(),
-  /** In a posting: the part of the card money that Stripe moved. Absent if there is none. */
+  /** The part of the card money that Stripe moved. Absent if there is none. */
   stripeMinor: signed.optional(),
   /** How many vouchers were used. */
   vouchers: signed,

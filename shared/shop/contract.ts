@@ -29,7 +29,7 @@ const venue = z.object({
   ...venueContact.shape,
   hasTerms: z.boolean(),
   hasPrivacy: z.boolean(),
-  /** Without a way to take payments, the programme can only be browsed. */
+  /** False while sales are paused or payments cannot be taken. The programme can still be browsed. */
   isOpen: z.boolean(),
   /** No real money is taken. */
   isPractice: z.boolean(),
@@ -123,6 +123,8 @@ const order = customerOrder.extend({
    */
   payment: z.enum(['unpaid', 'confirming', 'paid', 'not-paid']),
   payUrl: z.string().optional(),
+  /** The part of the total that a gift card pays. */
+  giftMinor: z.number(),
   /** Whether the venue can send email. */
   isEmailed: z.boolean(),
 })

@@ -7,6 +7,8 @@ import { instant } from '../events/event'
 export const shopSettings = z.object({
   /** The till that serves the shop. Without one, the shop is off. */
   terminalId: id.optional(),
+  /** While sales are paused, customers can still browse, finish a payment and open their tickets. */
+  isPaused: z.boolean().optional(),
   /** 0 picks an available port at each start. */
   port: z.number().int().min(0).max(65_535),
   /** The public HTTPS address, without a path. Without one, the shop can be opened only on its own computer. */

@@ -5,6 +5,7 @@ import { calendarOf } from '#shared/events/calendar'
 import type { Event } from '#shared/events/event'
 import { productionOf } from '#shared/events/production-of'
 import { seatOf } from '#shared/halls/place-label'
+import { seatNoteOf } from '#shared/halls/seat-note'
 import { catalogueFor } from '#shared/languages/all'
 import type { EmailBlock } from '#shared/mail/mail'
 import { restMinor, runsOutAt } from '#shared/orders/deposits'
@@ -28,7 +29,10 @@ export function letterParts(
   { language, region, timeZone, isPreview }: MailRecipient,
 ) {
   const { state } = sources.replica
-  const { mailText, guestMailText, placeText, paperText, format } = catalogueFor({ language, region })
+  const { mailText, guestMailText, placeText, paperText, planText, format } = catalogueFor({
+    language,
+    region,
+  })
   const named = namesIn(language, settingOf(state, 'venue')?.languages?.names ?? [])
   const eventOf = (eventId: string) => state.inventories.get(eventId)?.event?.value
   const moment = (instant: string, dateStyle: 'full' | 'medium' = 'full') =>
@@ -37,9 +41,10 @@ export function letterParts(
     const place = placeIn(state, event)
     return { ...place, name: named(place.name), line: place.line.replace(place.name, name => named(name)) }
   }
-  const seatIn = ({ areaName, placeLabel }: TicketLine) => {
-    const seat = seatOf(placeLabel)
-    return seat ? placeText.seat(named(areaName), seat.row, seat.seat) : named(areaName)
+  const seatIn = (line: TicketLine) => {
+    const [seat, area] = [seatOf(line.placeLabel), named(line.areaName)]
+    const place = seat ? placeText.seat(area, seat.row, seat.seat) : area
+    return [place, seatNoteOf(line, planText.kinds, named)].filter(Boolean).join(' · ')
   }
 
   /** A performance's name, time and location, with its tickets from `lines`. */

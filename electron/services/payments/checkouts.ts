@@ -72,8 +72,8 @@ export const createCheckouts = (parts: PaymentParts) => ({
       ),
     ]
   },
-  /** The address at which the order can still be paid, if there is one. */
-  urlOf: async (orderId: string) => (await readRequest(parts, orderId))?.request.url,
+  /** The request with which the order can still be paid, if there is one. */
+  requestOf: async (orderId: string) => (await readRequest(parts, orderId))?.request,
   /** Asks Stripe, and finishes the payment if it has been made. @throws Refusal `STRIPE_FAILED`, `EDITED_MEANWHILE` */
   check: (orderId: string) => reviewLink(parts, orderId),
   /** Like `check`, but the order cannot be paid afterwards. */

@@ -12,13 +12,17 @@ import { envelopeFor, letterParts, type MailTemplate, mailKind } from '../mail'
 import { readOrder } from '../orders'
 import { idFor, type PaymentParts } from './parts'
 
-const notTakenMail = mailKind('payment-not-taken', z.looseObject({ orderId: id, amountMinor, currency }))
+const notTakenMail = mailKind(
+  'payment-not-taken',
+  z.looseObject({ orderId: id, amountMinor, currency, isGiftSpent: z.boolean().optional() }),
+)
 
 /** Tells the customer that an authorised payment was cancelled. Empty if the order has no email address. */
 export async function notTakenMailFor(
   parts: PaymentParts,
   order: Order,
   intent: Stripe.PaymentIntent,
+  isGiftSpent: boolean,
 ): Promise<Op[]> {
   const mailId = idFor(intent.id, 'not taken')
   const { email } = intent.metadata
@@ -31,7 +35,7 @@ export async function notTakenMailFor(
           at: instantOf(parts.clock),
         }
       : await envelopeFor(parts, order, mailId)
-  const data = { orderId: order.orderId, ...fromStripeAmount(intent) }
+  const data = { orderId: order.orderId, ...fromStripeAmount(intent), isGiftSpent }
   return envelope ? [notTakenMail.queue({ ...envelope, data })] : []
 }
 
@@ -42,7 +46,7 @@ async function payerAt({ customers }: PaymentParts, { orderId }: Order, address:
 }
 
 export const notTakenWriter = (parts: PaymentParts): MailTemplate =>
-  notTakenMail.writer(async ({ orderId, amountMinor, currency }, reader) => {
+  notTakenMail.writer(async ({ orderId, amountMinor, currency, isGiftSpent }, reader) => {
     const order = await readOrder(parts.connection, orderId)
     const { mailText, format } = catalogueFor(reader)
     const text = mailText.letter.notTaken
@@ -52,6 +56,7 @@ export const notTakenWriter = (parts: PaymentParts): MailTemplate =>
       subject: text.subject(order.number),
       body: [
         text.says(format.formatMoney(amountMinor, currency), order.number),
+        ...(isGiftSpent ? [text.giftSpent] : []),
         text.order[fate],
         ...letterParts(parts, reader).performances(order.lines),
       ],

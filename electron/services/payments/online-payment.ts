@@ -86,6 +86,8 @@ export async function finishOnlinePayment(parts: PaymentParts, given: Intent, kn
       intent = await (payment && payment.status !== 'declined' ? capture : cancel)(parts, intent)
       // Another till may have secured the order and captured the money in the meantime.
       if (!payment) order = await findOrder(parts, order?.orderId)
+      if (order?.status === 'reserved' && !isGiftUsable)
+        order = await orReread(parts, order, giveUp(parts, order))
     } else if (order && payment?.status === 'pending' && (hasMoney || intent.status === 'canceled'))
       order = await orReread(parts, order, record(parts, order, payment, intent, payable))
     else {
@@ -95,7 +97,10 @@ export async function finishOnlinePayment(parts: PaymentParts, given: Intent, kn
         intent.latest_charge?.paid &&
         payment?.status !== 'captured'
       )
-        await parts.connection.txn({ compare: [], success: await notTakenMailFor(parts, order, intent) })
+        await parts.connection.txn({
+          compare: [],
+          success: await notTakenMailFor(parts, order, intent, !isGiftUsable),
+        })
       return { intent, order }
     }
   }
@@ -132,6 +137,13 @@ async function secure(
   const step = { orderId: order.orderId, operationId: idFor(intent.id), payments: [...gift, card] }
   const guest = await guestOf(parts, order, intent)
   return (await parts.steps()).collectOnline(customerOf(order), { ...step, guest })
+}
+
+/** The customer has to order again, so the seats are released for them to choose. */
+async function giveUp(parts: PaymentParts, order: Order): Promise<Order> {
+  const { orderId } = order
+  const step = { orderId, operationId: `let-go.${orderId}`, why: 'let-go' } as const
+  return (await parts.steps()).releaseReservation(customerOf(order), step)
 }
 
 /** Anyone can type anything into the shop's form, so the name and email address stay at Stripe until a card is authorised. */

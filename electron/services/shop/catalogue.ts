@@ -23,7 +23,7 @@ import { requireListed, shownInventory } from '../audience'
 import { seatedParts } from '../selling'
 import { freeToAll } from '../settings'
 import { stripeModeOf } from '../stripe'
-import { type ShopParts, shopSettingsOf } from './parts'
+import { isSelling, type ShopParts, shopSettingsOf } from './parts'
 
 /** In a rush, everybody asks for the same pages, so an answer is reused for this long. */
 const freshMs = 1_000
@@ -179,7 +179,7 @@ export function createCatalogue(parts: ShopParts) {
         accent: settings?.accent,
         hasTerms: Boolean(branding?.terms),
         hasPrivacy: Boolean(branding?.privacy),
-        isOpen: parts.stripe.hasKey(),
+        isOpen: isSelling(parts),
         isPractice: ['test', 'simulation'].includes(stripeModeOf(state) ?? ''),
         placesAtMost: audienceRulesOf(state).placesAtMost,
         donationsMinor: shopSettingsOf(state).donationsMinor,

@@ -160,7 +160,7 @@ export function createCheckout(
     const [earlier] = await readOrders(connection, isOwn ? [orderId] : [])
     const order = earlier ? note(visit, earlier.order) : await makeOrder(visit, caller, form)
     if (!earlier && form.wantsNewsletter && order.status === 'sold') await checkouts.subscribe(order)
-    const payUrl = order.status === 'reserved' ? await checkouts.urlOf(orderId) : undefined
+    const payUrl = order.status === 'reserved' ? (await checkouts.requestOf(orderId))?.url : undefined
     return { token: orderToken(parts, orderId), payUrl }
   }
 

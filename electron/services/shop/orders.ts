@@ -3,6 +3,7 @@ import { newId } from '#shared/base/ids'
 import { isRefusal, Refusal } from '#shared/contract/refusals'
 import type { Order } from '#shared/orders/order'
 import { hasValidTickets } from '#shared/orders/order-states'
+import { sum } from '#shared/orders/worth'
 import type { ShopOutput } from '#shared/shop/contract'
 import { shopSeller } from '#shared/shop/seller'
 import { settingOf } from '../../data/replica'
@@ -38,7 +39,9 @@ export function createOrderPages(parts: ShopParts, selling: SellingService) {
 
   async function shown(order: Order, isChecked = true): Promise<ShopOutput<'order'>> {
     const { status, payments } = order
-    const payUrl = status === 'reserved' ? await checkouts.urlOf(order.orderId) : undefined
+    const request = status === 'reserved' ? await checkouts.requestOf(order.orderId) : undefined
+    const payUrl = request?.url
+    const gifts = payments.filter(one => one.method === 'gift' && one.status === 'captured')
     const wasPaid = payments.some(one => one.status === 'captured' && !one.isDeposit)
     const payment =
       status === 'paying' || (payUrl && !isChecked)
@@ -52,6 +55,7 @@ export function createOrderPages(parts: ShopParts, selling: SellingService) {
       ...withDoorCodes(parts, order, shownOrder(parts, order)),
       payment,
       payUrl: payment === 'unpaid' ? payUrl : undefined,
+      giftMinor: request?.checkout?.giftMinor ?? sum(gifts.map(({ amountMinor }) => amountMinor)),
       isEmailed: settingOf(replica.state, 'mail') !== undefined,
     }
   }

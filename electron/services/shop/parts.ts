@@ -38,6 +38,9 @@ export interface Caller {
 export const shopSettingsOf = (state: ReplicaState): ShopSettings =>
   settingOf(state, 'shop') ?? usualShopSettings
 
+export const isSelling = ({ replica, stripe }: ShopParts): boolean =>
+  stripe.hasKey() && !shopSettingsOf(replica.state).isPaused
+
 /** The shop has no supervisor, so the selling service refuses anything that needs approval. */
 export function sellerOf({ replica }: Uses<'replica'>): Approved {
   const language = languageFor('books', settingOf(replica.state, 'venue')?.languages)

@@ -9,7 +9,7 @@ import { openBaskets } from './baskets'
 import { createCatalogue } from './catalogue'
 import { createCheckout, type Guess } from './checkout'
 import { createOrderPages } from './orders'
-import type { Caller, ShopParts } from './parts'
+import { type Caller, isSelling, type ShopParts } from './parts'
 import { createTries } from './tries'
 import { createVisits, findCode, type ShopVisit } from './visits'
 
@@ -25,7 +25,7 @@ const guessPeriodMs = 10 * 60_000
 
 /** @throws ClusterFailure */
 export async function openShop(parts: ShopParts): Promise<ShopService> {
-  const { replica, clock, stripe } = parts
+  const { replica, clock } = parts
   const { selling } = await parts.unattended()
   const catalogue = createCatalogue(parts)
   const baskets = await openBaskets(parts, selling, catalogue)
@@ -62,7 +62,7 @@ export async function openShop(parts: ShopParts): Promise<ShopService> {
 
   /** Two tabs share a visit, so its changes run one at a time. */
   function inTurn<T>(caller: Caller, work: (visit: ShopVisit) => Promise<T>): Promise<T> {
-    if (!stripe.hasKey()) throw new Refusal('SHOP_CLOSED', {})
+    if (!isSelling(parts)) throw new Refusal('SHOP_CLOSED', {})
     const visit = visits.open(caller)
     return visit.inTurn(newId(), () => work(visit))
   }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { ShopClient } from '#shared/shop/contract'
+import { usualShopSettings } from '#shared/shop/settings'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { claims, formFor, intents, mails, order, payAtStripe } from '../../tools/testing/shop-orders'
@@ -69,14 +70,27 @@ describe('buying online', () => {
     const form = await formFor(slow, seats(0), { codes })
     expect(form.cardMinor).toBe(50)
     const late = await slow.pay(form)
+    expect((await slow.order({ token: late.token })).giftMinor).toBe(form.totalMinor - 50)
     const { token, payUrl } = await order(quick, standing(1), { codes })
     expect([payUrl, (await quick.order({ token })).payment]).toEqual([undefined, 'paid'])
     await payAtStripe(venue, late)
-    expect((await slow.order({ token: late.token })).payment).toBe('not-paid')
+    expect(await slow.order({ token: late.token })).toMatchObject({ payment: 'not-paid', status: 'released' })
     expect([intents(venue), (await mails(venue)).sort()]).toEqual([
       ['50 canceled'],
       ['order', 'payment-not-taken'],
     ])
+  })
+
+  it('takes no new orders while sales are paused, but finishes and shows those that were begun', async () => {
+    await using venue = await startShopVenue()
+    const visitor = venue.visitor()
+    const begun = await order(visitor, seats(0))
+    const seen = { ...usualShopSettings }
+    await venue.staff.onlineShop.set({ seen, wanted: { ...seen, isPaused: true } })
+    await expect(visitor.choose({ wanted: standing(1) })).rejects.toMatchObject({ code: 'SHOP_CLOSED' })
+    await payAtStripe(venue, begun)
+    expect((await visitor.order({ token: begun.token })).payment).toBe('paid')
+    await expect.poll(async () => (await visitor.venue({})).isOpen, { timeout: 20_000 }).toBe(false)
   })
 
   it('gives no tickets for a forged return, a forged link or a changed price', async () => {

@@ -109,7 +109,7 @@ export function SaleCard({ inventory }: { inventory: PlannedInventory }) {
           )}
         </div>
         <FailureCallout state={setState.state} />
-        {(isOpen || status === 'closed') && !isOver && <GuestLink eventId={eventId} />}
+        {(isOpen || status === 'closed') && !isOver && <GuestLink event={event} nowMs={now} />}
       </div>
     </Card>
   )

@@ -8,6 +8,7 @@ import { Callout } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { Tag } from '../../ui/chip'
+import { ConfirmPrompt, confirmIfNeeded } from '../../ui/confirm-prompt'
 import { FailureCallout } from '../../ui/failure-callout'
 import { stripePath } from '../../ui/paths'
 import { onlineShopText, programsText } from '../../ui/text/later'
@@ -25,15 +26,19 @@ export function StatusCard({ shop, setup }: { shop: OnlineShopState; setup: Onli
   const here = useTerminal(({ welcome }) => welcome?.terminalId)
   const isDemo = useTerminal(({ welcome }) => Boolean(welcome?.demoUsers.length))
   const opening = useOpenShop()
-  const { state, busy, run } = useAction(async (terminalId: string | undefined) => {
-    await terminal.onlineShop.set({ seen: settings, wanted: { ...settings, terminalId } })
+  const { state, busy, run } = useAction(async (change: Partial<typeof settings>) => {
+    await terminal.onlineShop.set({ seen: settings, wanted: { ...settings, ...change } })
   })
-  const is = !till ? 'off' : till.isRunning && !problem ? 'on' : 'down'
+  const is = !till ? 'off' : !till.isRunning || problem ? 'down' : settings.isPaused ? 'paused' : 'on'
   const isHere = settings.terminalId === here
   return (
     <Card
       title={text.title}
-      aside={<Tag tone={({ on: 'ok', off: 'neutral', down: 'warn' } as const)[is]}>{text.is[is]}</Tag>}
+      aside={
+        <Tag tone={({ on: 'ok', paused: 'warn', off: 'neutral', down: 'warn' } as const)[is]}>
+          {text.is[is]}
+        </Tag>
+      }
     >
       <div className="grid gap-3 p-4">
         <p>{!till ? text.whenOn : till.isRunning ? text.servedBy(till.name) : text.tillIsOff(till.name)}</p>
@@ -63,16 +68,23 @@ export function StatusCard({ shop, setup }: { shop: OnlineShopState; setup: Onli
               {onlineShopText.open}
             </Button>
           )}
-          {till && !isHere && <Button onClick={() => void run(here)}>{text.move}</Button>}
+          {till && !isHere && <Button onClick={() => void run({ terminalId: here })}>{text.move}</Button>}
+          {till && (
+            <Button onClick={({ detail }) => detail < 2 && void run({ isPaused: !settings.isPaused })}>
+              {settings.isPaused ? text.resume : text.pause}
+            </Button>
+          )}
           <Button
             kind={till ? 'quiet' : 'primary'}
             busy={busy}
-            // The second click of a double click would undo the first.
-            onClick={({ detail }) => detail < 2 && void run(till ? undefined : here)}
+            onClick={() =>
+              confirmIfNeeded(till && text.offQuestion, () => run({ terminalId: till ? undefined : here }))
+            }
           >
             {till ? text.switchOff : text.switchOn}
           </Button>
         </div>
+        <ConfirmPrompt only={text.offQuestion} answers={text.offAnswers} />
       </div>
     </Card>
   )

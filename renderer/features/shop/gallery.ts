@@ -94,6 +94,7 @@ const withOrder = (payment: ShopOutput<'order'>['payment'], shows: GalleryState[
         at: event.start,
         hasRunOut: false,
         mayCancel: false,
+        giftMinor: 0,
         isEmailed: true,
         goneLines: [],
         givenBackMinor: 0,

@@ -5,6 +5,7 @@ import type { Language } from '#shared/base/language'
 import { isAmericanEnglish } from '#shared/base/region'
 import { namesIn } from '#shared/base/venue-languages'
 import { seatOf } from '#shared/halls/place-label'
+import { seatNoteOf } from '#shared/halls/seat-note'
 import type * as english from '#shared/languages/en/shop/index'
 import { withRegionalFormat } from '#shared/languages/regional'
 import type { ShopOutput } from '#shared/shop/contract'
@@ -49,10 +50,12 @@ export const momentOf = (instant: string) => `${dayOf(instant)}, ${timeOf(instan
 
 export const unbroken = (phrase: string) => phrase.replaceAll(' ', '\u00a0')
 
-/** `Stalls · Row F, seat 9`, or the name of a standing ticket. */
-export function placeOf(ticket: Pick<CustomerTicket, 'areaName' | 'placeLabel' | 'ticketName'>): string {
+/** `Stalls · Row F, seat 9 · Wheelchair space`, or the name of a standing ticket. */
+export function placeOf(ticket: CustomerTicket): string {
   const seat = seatOf(ticket.placeLabel)
-  return seat
-    ? `${named(ticket.areaName)} · ${unbroken(words.placeText.inRow(seat.row, seat.seat, 1))}`
-    : named(ticket.ticketName)
+  if (!seat) return named(ticket.ticketName)
+  const inRow = unbroken(words.placeText.inRow(seat.row, seat.seat, 1))
+  return [named(ticket.areaName), inRow, seatNoteOf(ticket, words.planText.kinds, named)]
+    .filter(Boolean)
+    .join(' · ')
 }

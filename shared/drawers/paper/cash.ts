@@ -16,6 +16,7 @@ export function summaryLines({ shift, report }: Closing, words: DocumentTexts): 
     const offMinor = differenceMinor(shift, figures)
     return [
       ...(shift.drawer === safe && figures.money.length === 0 ? [] : takings),
+      ...(figures.stripeMinor ? [amount(text.throughStripe, figures.stripeMinor)] : []),
       amount(text.cashExpected, figures.expectedMinor ?? 0),
       amount(text.cashCounted, cash[figures.currency] ?? 0),
       total(text.difference(offMinor), offMinor),

@@ -183,6 +183,7 @@ export const mailText: Catalogue['mailText'] = {
       subject: number => `Ihre Karte wurde nicht belastet (${number})`,
       says: (amount, number) =>
         `Wir konnten Ihre Online-Zahlung über ${amount} für den Auftrag ${number} nicht annehmen und haben nichts abgebucht. Ihre Bank zeigt den Betrag vielleicht noch einige Tage als vorgemerkt an.`,
+      giftSpent: 'Das Guthaben Ihrer Geschenkkarte reichte für ihren Anteil nicht mehr aus.',
       order: {
         paid: 'Ihr Auftrag war bereits bezahlt. Sie müssen nichts weiter tun.',
         open: 'Ihr Auftrag ist noch nicht bezahlt. Wenn Sie keinen neuen Zahlungslink erhalten, fragen Sie bitte an der Kasse.',

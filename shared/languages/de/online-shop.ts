@@ -9,7 +9,7 @@ export const onlineShopText: Catalogue['onlineShopText'] = {
   sellOnline: 'Online anbieten',
   status: {
     title: 'Status',
-    is: { on: 'An', off: 'Aus', down: 'Läuft nicht' },
+    is: { on: 'An', paused: 'Verkauf pausiert', off: 'Aus', down: 'Läuft nicht' },
     whenOn:
       'Der Shop läuft auf einer Kasse und ist nur offen, solange dieser Computer an ist. Wählen Sie einen, der nachts läuft.',
     servedBy: till => `Der Shop läuft auf ${till}. Er ist nur offen, solange dieser Computer an ist.`,
@@ -17,6 +17,11 @@ export const onlineShopText: Catalogue['onlineShopText'] = {
       `Der Shop ist geschlossen, weil ${till} nicht läuft. Starten Sie diese Kasse oder verlegen Sie den Shop.`,
     switchOn: 'An dieser Kasse einschalten',
     switchOff: 'Ausschalten',
+    offQuestion:
+      'Kunden sehen dann eine Fehlerseite, auch für ihre Bestellungen oder nach dem Bezahlen. Um nur neue Bestellungen zu stoppen, pausieren Sie den Verkauf.',
+    offAnswers: { yes: 'Shop vom Netz nehmen', no: 'Eingeschaltet lassen' },
+    pause: 'Verkauf pausieren',
+    resume: 'Verkauf fortsetzen',
     move: 'Auf diese Kasse verlegen',
     missing: 'Noch einzurichten',
     needs: {

@@ -192,6 +192,7 @@ export const mailText = {
       subject: (number: string) => `Your card has not been charged (${number})`,
       says: (amount: string, number: string) =>
         `We could not accept your online payment of ${amount} for order ${number}, so we have not taken it. Your bank may show the amount as pending for a few days.`,
+      giftSpent: 'Your gift card no longer had enough on it to pay its part.',
       order: {
         paid: 'Your order had already been paid for, so there is nothing more to do.',
         open: 'Your order is still unpaid. If you do not receive a new payment link, please contact the box office.',

@@ -7,7 +7,7 @@ export const onlineShopText = {
   sellOnline: 'Sell online',
   status: {
     title: 'Status',
-    is: { on: 'On', off: 'Off', down: 'Not running' },
+    is: { on: 'On', paused: 'Sales paused', off: 'Off', down: 'Not running' },
     whenOn:
       'The shop runs on one till, and is open only while that computer is on. Choose one that stays on overnight.',
     servedBy: (till: string) => `The shop runs on ${till}. It is open only while that computer is on.`,
@@ -15,6 +15,11 @@ export const onlineShopText = {
       `The shop is closed because ${till} is not running. Start that till, or move the shop.`,
     switchOn: 'Switch on at this till',
     switchOff: 'Switch off',
+    offQuestion:
+      'Customers will get an error page, even for their orders or after paying. To stop only new orders, pause sales instead.',
+    offAnswers: { yes: 'Take the shop offline', no: 'Leave it on' },
+    pause: 'Pause sales',
+    resume: 'Resume sales',
     move: 'Move to this till',
     missing: 'Still to set up',
     needs: {

@@ -68,6 +68,7 @@ const plainFigures = [
   'roundingMinor',
   'heldMinor',
   'rebookedMinor',
+  'stripeMinor',
   'vouchers',
   'reprints',
 ] as const

@@ -39,7 +39,7 @@ export interface TicketDocument {
   placeLabel: string
   /** The door to use for this place. */
   door?: string | undefined
-  /** A restricted-view warning, with the reason. */
+  /** The kind of seat if it is not an ordinary one, such as a restricted view with its reason. */
   warning?: string | undefined
   ticketName: string
   priceName: string
@@ -106,7 +106,7 @@ export function ticketPaper(
     signer: Signer
   },
 ): TicketDocument {
-  const { text, named, longDate, shortDate, timeOfDay } = wordingOf(venue)
+  const { text, named, seatNote, longDate, shortDate, timeOfDay } = wordingOf(venue)
   const { eventId, issue = 1 } = line
   // A moved ticket keeps its code until it is reissued, because the new seat's code may be on another customer's ticket.
   const { areaId, slot } = seatOnPaper(order, line) ?? line
@@ -129,10 +129,7 @@ export function ticketPaper(
     seat: seatOf(line.placeLabel),
     placeLabel: named(line.placeLabel),
     door: line.door && named(line.door),
-    warning:
-      line.seatKind === 'restricted-view'
-        ? text.restrictedView(line.viewNote && named(line.viewNote))
-        : undefined,
+    warning: seatNote(line) || undefined,
     ticketName: named(line.ticketName),
     priceName: order.guestOf !== undefined && paidMinor === 0 ? text.complimentary : named(line.priceName),
     price: printedPrice(order, [line], paidMinor, venue),

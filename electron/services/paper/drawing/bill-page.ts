@@ -1,5 +1,6 @@
 import type { BillDocument, TotalLine } from '../documents/bill'
 import { wordingOf } from '../documents/wording'
+import { readable } from './contrast'
 import { ink, type Pen } from './pen'
 import { beginSheet, layoutWidth, sheetOf } from './sheets'
 
@@ -64,7 +65,7 @@ function drawHead(pen: Pen, paper: BillDocument): number {
     size: 17,
     weight: 700,
     align: 'right',
-    color: venue.accent,
+    color: readable(venue.accent),
   })
   pen.line(number, left, 83, width, { size: 9.5, weight: 600, align: 'right' })
   let y = 83
@@ -145,7 +146,7 @@ function drawTotal(pen: Pen, { total, venue }: BillDocument, y: number): number 
     size: 14,
     weight: 800,
     align: 'right',
-    color: venue.accent,
+    color: readable(venue.accent),
   })
   return y + 48
 }

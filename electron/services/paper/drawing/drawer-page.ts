@@ -1,6 +1,7 @@
 import type { DocumentLine } from '#shared/drawers/paper/index'
 import { sum } from '#shared/orders/worth'
 import type { HeadedDocument } from '../documents/drawer'
+import { readable } from './contrast'
 import { ink, type Pen, type TextStyle } from './pen'
 import { beginSheet, layoutWidth, sheetOf } from './sheets'
 import { wrapped } from './words'
@@ -137,7 +138,7 @@ function drawSummary(pen: Pen, summary: DocumentLine[], signers: string[], top: 
 function drawHead(pen: Pen, paper: HeadedDocument): number {
   const { venue, issuer, title, number, copy, remarks, summary, signers, facts } = paper
   pen.line(venue.name, left, 56, width * 0.6, { size: 17, smallest: 7, weight: 800, spacing: -0.2 })
-  pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: venue.accent })
+  pen.line(title, left, 56, width, { size: 17, weight: 700, align: 'right', color: readable(venue.accent) })
   pen.line(copy ? `${copy} · ${number}` : number, left, 74, width, { size: 12, weight: 700, align: 'right' })
   let y = 72
   for (const line of [...(venue.address ? [venue.address] : []), ...issuer]) {

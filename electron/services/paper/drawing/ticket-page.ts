@@ -5,6 +5,7 @@ import type { TicketDocument } from '../documents/ticket'
 import { footOf, usualPlaceOf } from '../documents/ticket'
 import { wordingOf } from '../documents/wording'
 import type { PdfPageCanvas } from './canvas'
+import { inkOn, readable } from './contrast'
 import { drawLogo } from './logo'
 import { ink, type Pen } from './pen'
 
@@ -53,7 +54,7 @@ export function drawGift(pen: Pen, paper: GiftCardDocument): void {
   pen.box(0, 0, ticketPage.width, ticketPage.height, '#ffffff')
   drawBand(pen, paper)
   pen.line(title, left, 60, width, { size: 26, weight: 800, spacing: -0.5 })
-  pen.line(amount, left, 140, width, { size: 60, smallest: 12, weight: 800, color: venue.accent })
+  pen.line(amount, left, 140, width, { size: 60, smallest: 12, weight: 800, color: readable(venue.accent) })
   pen.lines(note, { x: left, y: 180, width, most: 3, lead: 15 }, { size: 11, color: ink.soft })
   pen.line(`${issued} · ${orderNumber}`, left, 244, width, { size: 9, weight: 500 })
   const where = [venue.name, ...(venue.address ? [venue.address] : [])].join(', ')
@@ -98,15 +99,6 @@ function drawBand(
     isTurned: true,
   })
   sheet.restore()
-}
-
-/** Black or white, whichever is easier to read on a colour such as `#1f4fd6`. Source: WCAG 2.2, relative luminance. */
-export function inkOn(color: string): string {
-  const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(at => {
-    const part = Number.parseInt(color.slice(at, at + 2), 16) / 255
-    return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4
-  })
-  return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.179 ? ink.strong : '#ffffff'
 }
 
 const label = { size: 7.5, weight: 600 as const, color: ink.faint, spacing: 0.5 }

@@ -1,9 +1,11 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useCallback, useEffect, useEffectEvent, useMemo } from 'react'
+import { type MouseEvent, useCallback, useEffect, useEffectEvent, useMemo } from 'react'
 import { priceFor } from '../../../sale/rules/offers'
 import { type Size, toPlan, toScreen, wholeVenue } from '../../../seat-map/camera'
 import { mapActs } from '../../../seat-map/map-acts'
 import { drawingOf } from '../../../seat-map/occupancy/drawing'
+import { markedKindsIn } from '../../../seat-map/occupancy/filter'
+import { marks } from '../../../seat-map/occupancy/marks'
 import { meansSeats } from '../../../seat-map/scene'
 import { useGestures } from '../../../seat-map/use-gestures'
 import { useMap } from '../../../seat-map/use-map'
@@ -20,8 +22,6 @@ const zoomKeysPx = 56
 interface SeatMapProps extends SeatsProps {
   /** A seat to point out, in place of the customer's own. */
   pinned?: { seat: number; label: string } | undefined
-  /** More entries for the legend. */
-  children?: ReactNode
 }
 
 /** The counter's seating plan, adapted for touch. A touch selects a seat, or zooms in if the seats are too small to hit. */
@@ -93,7 +93,7 @@ function Canvas({ sale: { plan, grid, board, lines, zoneColours }, words, onSeat
   )
 }
 
-function Legend({ sale: { stocks }, words: { named, money, seats }, children }: SeatMapProps) {
+function Legend({ sale: { stocks, plan }, words: { named, money, seats, kinds } }: SeatMapProps) {
   const zones = stocks.flatMap(({ type, colour, whyNot }) =>
     colour === undefined || whyNot
       ? []
@@ -112,7 +112,14 @@ function Legend({ sale: { stocks }, words: { named, money, seats }, children }: 
           {words}
         </li>
       ))}
-      {children}
+      {markedKindsIn(plan).map(kind => (
+        <li key={kind} className="flex items-center gap-1.5">
+          <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
+            {marks[kind]}
+          </svg>
+          {kinds[kind]}
+        </li>
+      ))}
     </ul>
   )
 }

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 import type { LegalPage } from '#shared/branding/branding'
+import { phoneLink } from '#shared/branding/phone-link'
 import { useRead } from '../../../ui/use-latest'
 import { boxOffice, useWelcome } from '../state/visit'
 import { troubleOf } from '../troubles'
@@ -14,7 +15,7 @@ export function Footer() {
   const { branding, at, venueName } = useWelcome()
   const { phone, email, website, hours, legalPages = [] } = branding ?? {}
   const ways = [
-    { words: phone, href: `tel:${phone?.replace(/[^\d+]/g, '')}` },
+    { words: phone, href: phoneLink(phone) },
     { words: email, href: `mailto:${email}` },
     { words: website?.replace(/^https?:\/\//, ''), href: website },
   ].filter(({ words }) => words)

@@ -6,12 +6,12 @@ import {
   clearFilter,
   isSame,
   type LegendEntry,
-  type MarkedKind,
   markedKindsIn,
   toggleFilter,
   useMapFilter,
 } from '../../../seat-map/occupancy/filter'
 import { look } from '../../../seat-map/occupancy/looks'
+import { marks } from '../../../seat-map/occupancy/marks'
 import { useBoard } from '../../../seat-map/occupancy/use-board'
 import { classes } from '../../../ui/classes'
 import { counterText, mapText } from '../../../ui/text'
@@ -25,30 +25,6 @@ const places: Record<LegendPlace, string> = {
   corners: 'bottom-2 left-2 rounded-control bg-ground/85',
   // The style used when the legend is opened from the strip.
   strip: 'bottom-full left-2 mb-1 rounded-control border border-line-strong bg-surface p-1 shadow-floating',
-}
-
-/** On the map, these seats have the colour of their price zone. */
-const uncoloured = 'fill-surface stroke-ink-soft'
-const seat = <rect x="2" y="2" width="10" height="10" rx="3" />
-const marks: Record<MarkedKind, ReactNode> = {
-  wheelchair: (
-    <g className={uncoloured}>
-      <circle cx="7" cy="7" r="5.5" />
-      <circle cx="7" cy="7" r="2.4" strokeWidth="1.4" />
-    </g>
-  ),
-  companion: (
-    <g className={uncoloured}>
-      {seat}
-      <circle cx="7" cy="7" r="1" className="fill-ink-soft" />
-    </g>
-  ),
-  'restricted-view': (
-    <g className={uncoloured}>
-      {seat}
-      <path d="M4.5 9.5l5-5" strokeWidth="1.4" />
-    </g>
-  ),
 }
 
 interface MapLegendProps {

@@ -1,12 +1,20 @@
 import { X } from 'lucide-react'
 import { Link } from 'wouter'
-import type { CustomerBasket } from '#shared/audience/contract'
+import type { CustomerBasket, CustomerTicket } from '#shared/audience/contract'
 import { shopPaths } from '#shared/shop/paths'
 import { without } from '../../audience/basket/requests'
 import { Button, linkLook } from '../parts/controls'
 import { useCall } from '../state/use-call'
 import { choose, tell } from '../state/visit'
 import { momentOf, money, named, placeOf, text, words } from '../words'
+
+/** The companion seat that is sold only with this wheelchair space, which is the nearest one. */
+function companionOf({ eventId, areaId, slot, seatKind }: CustomerTicket, lines: CustomerTicket[]) {
+  const inArea = (kind: string) =>
+    lines.filter(line => line.eventId === eventId && line.areaId === areaId && line.seatKind === kind)
+  if (seatKind !== 'wheelchair' || inArea('companion').length < inArea('wheelchair').length) return undefined
+  return inArea('companion').sort((a, b) => Math.abs(a.slot - slot) - Math.abs(b.slot - slot))[0]
+}
 
 /** The basket's tickets, by performance. */
 export function BasketLines({ basket: { lines, currency } }: { basket: CustomerBasket }) {
@@ -44,7 +52,14 @@ export function BasketLines({ basket: { lines, currency } }: { basket: CustomerB
                 onClick={({ currentTarget }) => {
                   // The button is about to disappear, and would take the focus with it.
                   currentTarget.closest('section')?.focus({ preventScroll: true })
-                  void run(() => choose(without(lines, line)).catch(tell))
+                  void run(() =>
+                    choose(
+                      without(
+                        lines.filter(other => other !== companionOf(line, lines)),
+                        line,
+                      ),
+                    ).catch(tell),
+                  )
                 }}
               />
             </li>

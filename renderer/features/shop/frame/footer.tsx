@@ -1,4 +1,5 @@
 import { Link } from 'wouter'
+import { phoneLink } from '#shared/branding/phone-link'
 import { shopPaths } from '#shared/shop/paths'
 import { columnLook } from '../parts/controls'
 import { useVenue } from '../state/venue'
@@ -10,7 +11,7 @@ const itemLook = 'block w-fit py-1.5 underline underline-offset-2'
 export function Footer() {
   const { name, addressLine, phone, email, website, hours, hasTerms, hasPrivacy } = useVenue()
   const contacts = [
-    [phone, `tel:${phone?.replace(/\(0\)|[^\d+]/g, '')}`],
+    [phone, phoneLink(phone)],
     [email, `mailto:${email}`],
     [website?.replace(/^https?:\/\/|\/$/g, ''), website],
   ]

@@ -1,7 +1,10 @@
 import { CircleAlert, CircleCheck, Clock, Download } from 'lucide-react'
 import { useEffect } from 'react'
+import { useLocation } from 'wouter'
 import { comingIn } from '#shared/audience/coming'
 import type { ShopOutput } from '#shared/shop/contract'
+import { shopPaths } from '#shared/shop/paths'
+import { kept } from '../../audience/basket/requests'
 import { forgetExtrasOf } from '../checkout/draft'
 import { Amount, Button, buttonLook, cardLook, Notice, Title } from '../parts/controls'
 import { Message, Pending, ToProgramme } from '../parts/pending'
@@ -9,7 +12,7 @@ import { Problem } from '../parts/problem'
 import { isPassing, shop } from '../state/client'
 import { useCall } from '../state/use-call'
 import { useLoaded } from '../state/use-loaded'
-import { refreshVisit } from '../state/visit'
+import { choose, refreshVisit, useVisit } from '../state/visit'
 import { money, text, timeOf, words } from '../words'
 import { download } from './download'
 import { OrderedPerformance } from './ordered-performance'
@@ -23,6 +26,7 @@ function statusOf(order: Order) {
   const say = text.order
   if (payment === 'confirming') return { ...say.confirming, Icon: Clock }
   if (payment === 'unpaid') return { ...say.unpaid(timeOf(reservedUntil ?? order.at)), Icon: Clock }
+  if (payment === 'not-paid' && order.status === 'reserved') return { ...say.atBoxOffice, Icon: CircleAlert }
   if (payment === 'not-paid' && order.status !== 'void') return { ...say.notPaid, Icon: CircleAlert }
   if (performances.every(({ state }) => state === 'cancelled')) return { ...say.cancelled, Icon: CircleAlert }
   if (lines.length === 0 || order.status === 'void') return { ...say.refunded, Icon: CircleAlert }
@@ -41,6 +45,7 @@ async function downloadTickets(token: string): Promise<void> {
 export default function OrderPage({ token }: { token: string }) {
   const { value: order, failure, reload } = useLoaded(token, () => shop.order({ token }), refreshInMs)
   const call = useCall()
+  const [, navigate] = useLocation()
   const payment = order?.payment
   useEffect(() => {
     if (payment === 'paid') forgetExtrasOf(token)
@@ -59,6 +64,15 @@ export default function OrderPage({ token }: { token: string }) {
   const { currency, payUrl } = order
   const kiosk = words.guestText
   const hasTickets = payment === 'paid' && comingIn(order).length > 0
+  const canRepeat = order.status === 'released' && order.performances.every(({ state }) => state === 'coming')
+
+  /** The form still has the customer's details and codes. */
+  async function backToBasket() {
+    const { status, goneLines } = await shop.release({ token })
+    reload()
+    const held = useVisit.getState().basket?.lines ?? []
+    if (status === 'released' && (await choose(kept([...held, ...goneLines])))) navigate(shopPaths.checkout)
+  }
   const row = (label: string, minor = 0) =>
     minor > 0 && <Amount label={label}>{money(minor, currency)}</Amount>
   return (
@@ -76,6 +90,9 @@ export default function OrderPage({ token }: { token: string }) {
             <a href={payUrl} className={buttonLook}>
               {say.pay}
             </a>
+            <Button aria-busy={call.isBusy} onClick={() => call.run(backToBasket)}>
+              {say.change}
+            </Button>
             <Button
               aria-busy={call.isBusy}
               onClick={() => call.run(() => shop.release({ token }).then(reload))}
@@ -92,6 +109,11 @@ export default function OrderPage({ token }: { token: string }) {
             onClick={() => call.run(() => downloadTickets(token))}
           >
             {say.pdf}
+          </Button>
+        )}
+        {canRepeat && (
+          <Button aria-busy={call.isBusy} onClick={() => call.run(backToBasket)}>
+            {text.basket.again}
           </Button>
         )}
         {payment === 'not-paid' && <ToProgramme />}
@@ -115,6 +137,8 @@ export default function OrderPage({ token }: { token: string }) {
         <Amount label={kiosk.basket.total} className="text-title">
           {money(order.totalMinor, currency)}
         </Amount>
+        {row(text.checkout.giftCard, order.giftMinor)}
+        {payUrl && order.giftMinor > 0 && row(text.checkout.leftToPay, order.totalMinor - order.giftMinor)}
         {row(kiosk.order.givenBack, order.givenBackMinor)}
         {row(kiosk.order.otherDate, order.otherDateMinor)}
       </div>

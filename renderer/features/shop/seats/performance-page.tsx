@@ -1,4 +1,4 @@
-import { Accessibility, ChevronLeft } from 'lucide-react'
+import { ChevronLeft } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
 import type { ShopOutput, ShopPerformance } from '#shared/shop/contract'
@@ -138,14 +138,7 @@ function Chooser({ offer, now }: { offer: ShopOutput<'performance'>; now: ShopOu
               <SeatMap
                 {...seats}
                 pinned={stranded === undefined ? undefined : { seat: stranded, label: say.singleSeat }}
-              >
-                {choice.space !== undefined && (
-                  <li className="flex items-center gap-1.5">
-                    <Accessibility aria-hidden className="size-3.5" />
-                    {planText.kinds.wheelchair}
-                  </li>
-                )}
-              </SeatMap>
+              />
             </div>
           ) : (
             <div className="grid grow content-start gap-3 overflow-y-auto p-4 pt-2">

@@ -28,6 +28,16 @@ export function Quantities(props: { choice: Choice; feeMinor: number; onSpace(se
         <h2 className="text-title">{guestText.event.howMany}</h2>
         <p className="text-ink-soft">{notes.filter(Boolean).join(' ')}</p>
       </div>
+      {space !== undefined && (
+        <div className="grid gap-1 text-center">
+          <Button icon={Accessibility} onClick={() => onSpace(space)}>
+            {say.findWheelchair}
+          </Button>
+          {companionPrice && (
+            <p className="text-ink-soft">{say.companionFor(money(companionPrice.priceMinor, currency))}</p>
+          )}
+        </div>
+      )}
       {sale.stocks.map(stock => (
         <section key={stock.type.type} className={`${cardLook} grid gap-2 p-4`}>
           <div className="flex flex-wrap items-center gap-x-2">
@@ -48,16 +58,6 @@ export function Quantities(props: { choice: Choice; feeMinor: number; onSpace(se
             ))}
         </section>
       ))}
-      {space !== undefined && (
-        <div className="grid gap-1 text-center">
-          <Button icon={Accessibility} onClick={() => onSpace(space)}>
-            {say.findWheelchair}
-          </Button>
-          {companionPrice && (
-            <p className="text-ink-soft">{say.companionFor(money(companionPrice.priceMinor, currency))}</p>
-          )}
-        </div>
-      )}
     </div>
   )
 }

@@ -4,7 +4,7 @@ import type { Sentence } from '#shared/languages/sentence'
 import { canBeTaken, slotState, withSlots } from '#shared/selling/occupancy'
 import type { ShopOutput } from '#shared/shop/contract'
 import { shopPaths } from '#shared/shop/paths'
-import { areaOf, labelOf, planOfInventory, rowOf, seatAt } from '../../../seat-plan/plan'
+import { areaOf, labelOf, marksOf, planOfInventory, rowOf, seatAt } from '../../../seat-plan/plan'
 import { kept } from '../../audience/basket/requests'
 import { isOpen, useSeating } from '../../audience/event/seating'
 import { explain } from '../parts/problem'
@@ -113,7 +113,12 @@ export function useChoice(
     const first = chosen.includes(space) ? draft : withSeat(draft, type, space)
     const companion = space === seat ? companionsOf(plan, space).find(typeAt) : seat
     const itsType = companion !== undefined && typeAt(companion)
-    if (!itsType) return change(first)
+    const isRestricted = kindAt(plan, seat) === 'restricted-view'
+    if (!itsType)
+      return change(
+        first,
+        isRestricted ? say.restricted(nameOf(seat), named(marksOf(plan, seat).viewNote ?? '')) : undefined,
+      )
     const isAccompanied = companionsOf(plan, space).some(one => chosen.includes(one))
     const both = withSeat(
       first,

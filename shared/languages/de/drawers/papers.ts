@@ -38,6 +38,7 @@ export const drawerPaperText: Catalogue['drawerPaperText'] = {
 
   summary: 'Übersicht',
   takings: { cash: 'Bareinnahmen', card: 'Karteneinnahmen' },
+  throughStripe: 'davon über Stripe',
   cashExpected: 'Soll mit Anfangsbestand',
   cashCounted: 'Bargeld, gezählt',
   cardDifference: till => `Kartendifferenz an ${till}`,

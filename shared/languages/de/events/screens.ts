@@ -215,7 +215,12 @@ export const eventsText: Catalogue['eventsText'] = {
       title: 'Link für Gäste',
       copy: 'Link kopieren',
       copied: 'Kopiert',
-      none: 'Ihn zeigt die Kasse, die das Publikumsfenster anbietet; mit einer öffentlichen Adresse jede Kasse.',
+      none: 'Einen Link gibt es, sobald der Onlineshop oder das Publikumsfenster eine öffentliche Adresse hat, und an der Kasse, die das Publikumsfenster anbietet.',
+      online: {
+        open: 'Der Onlineverkauf läuft.',
+        notYet: 'Der Onlineverkauf hat noch nicht begonnen.',
+        closed: 'Der Onlineverkauf ist geschlossen.',
+      },
     },
     closeHint: 'Das Schließen stoppt neue Verkäufe. Offene Warenkörbe können noch bezahlt werden.',
     copy: 'Kopieren',

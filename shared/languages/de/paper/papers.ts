@@ -7,7 +7,6 @@ export const paperText: Catalogue['paperText'] = {
   seat: 'Platz',
   door: 'Tür',
   complimentary: 'Freikarte',
-  restrictedView: why => (why ? `Sichteinschränkung: ${why}` : 'Sichteinschränkung'),
   entry: 'Bereich',
   starts: 'Beginn',
   doorsOpen: 'Einlass',

@@ -97,7 +97,12 @@ export const shopText: Catalogue['shopText'] = {
     unpaid: time =>
       say('Ihre Bestellung ist noch nicht bezahlt', `Ihre Tickets bleiben bis ${time} reserviert.`),
     pay: 'Weiter zur Zahlung',
+    change: 'Bestellung ändern',
     release: 'Bestellung abbrechen',
+    atBoxOffice: say(
+      'Diese Bestellung lässt sich hier nicht mehr bezahlen',
+      'Es wurde nichts abgebucht. Bitte wenden Sie sich an die Kasse.',
+    ),
     notPaid: say(
       'Diese Bestellung wurde nicht abgeschlossen',
       'Es wurde nichts abgebucht, und die Tickets sind nicht mehr reserviert.',
@@ -134,7 +139,7 @@ export const shopText: Catalogue['shopText'] = {
     extend: 'Zeit verlängern',
     expired: say(
       'Ihre Tickets sind nicht mehr reserviert.',
-      'Ein Warenkorb läuft nach einigen Minuten ab. Ihre Angaben bleiben erhalten.',
+      'Die Zeit ist abgelaufen, oder sie wurden aus dem Verkauf genommen. Ihre Angaben bleiben erhalten.',
     ),
     again: 'Tickets erneut wählen',
     title: 'Ihr Warenkorb',

@@ -28,6 +28,7 @@ export const shopSeatsText: Catalogue['shopSeatsText'] = {
     'Einen Begleitplatz gibt es nur zusammen mit seinem Rollstuhlplatz.',
     'Wählen Sie beide, oder wenden Sie sich an die Kasse, wenn Sie den Rollstuhlplatz schon gebucht haben.',
   ),
+  restricted: (seat, why) => say(`${seat} hat eine eingeschränkte Sicht.`, why),
   companionAdded: say(
     'Wir haben den Begleitplatz hinzugefügt.',
     'Entfernen Sie ihn, wenn Sie ihn nicht brauchen.',

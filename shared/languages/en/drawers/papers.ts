@@ -39,6 +39,7 @@ export const drawerPaperText = {
 
   summary: 'Summary',
   takings: { cash: 'Cash takings', card: 'Card takings' },
+  throughStripe: 'of which through Stripe',
   cashExpected: 'Cash expected, incl. float',
   cashCounted: 'Cash counted',
   cardDifference: (till: string) => `Card difference at ${till}`,

@@ -228,7 +228,12 @@ export const eventsText = {
       title: 'Booking link',
       copy: 'Copy link',
       copied: 'Copied',
-      none: 'The link is shown on the till that hosts the kiosk, or on every till if the kiosk has a public address.',
+      none: 'There is a link once the online shop or the kiosk has a public address, and on the till that hosts the kiosk.',
+      online: {
+        open: 'Online sales are open.',
+        notYet: 'Online sales have not opened yet.',
+        closed: 'Online sales are closed.',
+      },
     },
     closeHint: 'Closing stops new sales. Tickets already in a basket can still be paid for.',
     copy: 'Copy',

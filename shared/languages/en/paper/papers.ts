@@ -7,7 +7,6 @@ export const paperText = {
   door: 'Door',
   /** Replaces the price name on a free guest-list ticket. */
   complimentary: 'Complimentary',
-  restrictedView: (why?: string) => (why ? `Restricted view: ${why}` : 'Restricted view'),
   entry: 'Entry',
   starts: 'Starts',
   doorsOpen: 'Doors',

@@ -80,7 +80,9 @@ export const shopText = {
     ),
     unpaid: (time: string) => say('Your order is not paid yet', `We are holding your tickets until ${time}.`),
     pay: 'Continue to payment',
+    change: 'Change order',
     release: 'Cancel order',
+    atBoxOffice: say('This order can no longer be paid here', `You have not been charged. ${contactUs}`),
     notPaid: say(
       'This order was not completed',
       'You have not been charged, and the tickets are no longer being held.',
@@ -114,7 +116,7 @@ export const shopText = {
     extend: 'Get more time',
     expired: say(
       'Your tickets are no longer being held.',
-      'A basket expires after a few minutes. We have kept the details that you entered.',
+      'Your time ran out, or they were taken off sale. We have kept the details that you entered.',
     ),
     again: 'Get these tickets again',
     title: 'Your basket',

@@ -28,5 +28,6 @@ export const shopSeatsText = {
     'A companion seat is sold only with its wheelchair space.',
     'Choose both, or contact the box office if you have booked the space already.',
   ),
+  restricted: (seat: string, why: string) => say(`${seat} has a restricted view.`, why),
   companionAdded: say('We have added the companion seat.', 'Remove it if you do not need it.'),
 }

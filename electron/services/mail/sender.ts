@@ -20,14 +20,8 @@ const firstTurnMs = 20_000
 /** How long a till waits for an in-flight message when shutting down. */
 const farewellMs = 3_000
 const longestSleepMs = 6 * 3_600_000
-/** The pause after each message while the till is busy. Drawing the tickets costs about as much as selling them. */
-const busyPauseMs = 1_000
 
-type MailSenderOptions = Omit<Courier, 'signal' | 'smtp'> & {
-  queue: MailQueue
-  password: Password
-  isBusy(): boolean
-}
+type MailSenderOptions = Omit<Courier, 'signal' | 'smtp'> & { queue: MailQueue; password: Password }
 
 /** Processes due messages one at a time. Wakes when a message or a setting changes, and when the next message is due. */
 export function keepSending(options: MailSenderOptions, onSent: () => void) {
@@ -121,7 +115,6 @@ export function keepSending(options: MailSenderOptions, onSent: () => void) {
     onItsWay = delivery.catch(() => {})
     const end = await delivery
     if (end?.state === 'sent' || end?.state === 'uncertain') onSent()
-    if (options.isBusy()) await pause(busyPauseMs)
   }
 
   async function sendAll(): Promise<number> {

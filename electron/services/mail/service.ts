@@ -32,8 +32,6 @@ export interface MailService
   addWriter(writer: MailTemplate): void
   /** Calls `stop` with an email's token when its recipient unsubscribes by email. The token is untrusted: anyone can send one. */
   onUnsubscribe(stop: (token: string) => Promise<void>): void
-  /** Sends only about one message a second while `isBusy` is true, which leaves the processor to waiting customers. */
-  slowDownWhile(isBusy: () => boolean): void
   /** The reason why sending is paused, if it is. */
   stop(): Promise<MailStop | undefined>
   /** The messages for these orders and users, each with its sending time. */
@@ -54,10 +52,8 @@ export function createMail(given: MailOptions): MailService {
   const writers = [orderWriter(given), ...changedOrderWriters(given)]
   const options = { ...given, writers, silenceMs, queue: followQueue(given), password: keepPassword(given) }
   const mailbox = watchMailbox(options)
-  const rushes: (() => boolean)[] = []
-  const sender = keepSending({ ...options, isBusy: () => rushes.some(isBusy => isBusy()) }, mailbox.expect)
+  const sender = keepSending(options, mailbox.expect)
   return {
-    slowDownWhile: isBusy => void rushes.push(isBusy),
     ...serverSettings(options, mailbox),
     send: (by, input) => sendOrder(options, by, input),
     ofOrder: ({ orderId }, signal) =>

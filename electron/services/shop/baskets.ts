@@ -61,7 +61,6 @@ export async function openBaskets(parts: ShopParts, selling: SellingService, cat
     working: () => working,
   })
   signal.addEventListener('abort', room.close)
-  parts.mail.slowDownWhile(room.hasQueue)
 
   // The orders that were unpaid when this till last stopped still count towards the share.
   const requests = [...keptOf(replica.state, keyspace.paymentRequest).values()]

@@ -5,7 +5,6 @@ import { type ShopSettings, usualShopSettings } from '#shared/shop/settings'
 import { type ReplicaState, settingOf } from '../../data/replica'
 import type { TerminalParts, Uses } from '../../terminal/uses'
 import type { Customers } from '../customers'
-import type { MailService } from '../mail'
 import type { PrintService } from '../paper'
 import type { Checkouts } from '../payments'
 import type { Approved, Unattended } from '../selling'
@@ -15,7 +14,6 @@ import type { StripeAccount } from '../stripe'
 export interface ShopParts extends TerminalParts {
   unattended(): Promise<Unattended>
   customers: Customers
-  mail: MailService
   paper: PrintService
   stripe: StripeAccount
   checkouts: Checkouts

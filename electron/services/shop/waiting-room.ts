@@ -174,7 +174,6 @@ export function createWaitingRoom<Visitor extends { device: string }>(clock: Clo
     /** Call this once the seats are in the basket. After a failure, the pass lets the visitor choose other seats. */
     endPass: (visitor: Visitor): void => void admitted.set(visitor, undefined),
     isWaitedFor: (eventId: string): boolean => [...queue.values()].some(({ wanted }) => wanted.has(eventId)),
-    hasQueue: (): boolean => queue.size > 0,
     has: (visitor: Visitor): boolean => queue.has(visitor) || admitted.has(visitor),
     close: () => stopTimer?.(),
   }

@@ -128,13 +128,13 @@ test(
     await page.goto(await linkTo('salt-road-3'))
     const meant = await dateShown()
     await phone.choose('Seating plan')
-    await expect(phone.button('Your tickets')).toHaveAttribute('aria-expanded', 'false')
     await expect(phone.basket).toContainText(new RegExp(`The Salt Road\\s+.*${mistaken}`), {
       useInnerText: true,
     })
     await expectAccessible(page)
     await phone.touch('This date instead')
-    await expect(phone.button('Reserve')).toBeHidden()
+    await expect(phone.basket).toContainText('0 tickets')
+    await phone.touch('Continue')
     await phone.touch('3 tickets')
     await phone.touch('Reserve')
     await phone.send('Your details', { Name: ' ' })

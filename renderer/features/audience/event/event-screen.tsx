@@ -61,6 +61,8 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
   const { name, presenter, description, location, start, end, doors, status } = inventory.event
   const [part, setPart] = useState<(typeof parts)[number]>('tickets')
   const [isPicked, setPicked] = useState(false)
+  const [wantsBoth, setWantsBoth] = useState(sale.lines.length > 0)
+  const otherDate = !wantsBoth && <OtherDate sale={sale} onAsWell={() => setWantsBoth(true)} />
   const poster = usePoster(inventory.event)
   const facts = [
     `${dayOf(start, 'long')}, ${timeOf(start)}`,
@@ -85,6 +87,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
         warning={isSplit && text.event.split}
         onClose={() => setPart('tickets')}
       >
+        {otherDate}
         <SeatMap sale={sale} words={words} onSeat={onSeat} />
       </FullScreenPlan>
     )
@@ -97,7 +100,7 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
     >
       <Sheet needsRoom={part !== 'tickets'}>
         <Title name={named(name)} facts={facts.filter(Boolean).join(' · ')} />
-        <OtherDate sale={sale} />
+        {otherDate}
         {status === 'cancelled' && <p className="text-danger text-title">{text.whyNot.cancelled}</p>}
         {inventory.plan.count > 0 && (
           <Choices
@@ -113,12 +116,11 @@ function Event({ inventory }: { inventory: PlannedInventory }) {
           <>
             <WaitingList eventId={inventory.event.eventId} />
             <div className="flow-root max-w-[95ch] shrink-0 space-y-1">
-              {poster.url && (
-                <img
-                  src={poster.url}
-                  alt=""
-                  className="mb-3 w-full rounded-card sm:float-left sm:mr-4 sm:mb-0 sm:w-56"
-                />
+              {/* The picture's space is reserved, so that the buttons below do not move when it arrives. */}
+              {poster.hasPoster && (
+                <div className="mb-3 aspect-40/21 w-full overflow-hidden rounded-card sm:float-left sm:mr-4 sm:mb-0 sm:w-56">
+                  {poster.url && <img src={poster.url} alt="" className="size-full" />}
+                </div>
               )}
               <p dir="auto" className="text-tender empty:hidden">
                 {presenter}

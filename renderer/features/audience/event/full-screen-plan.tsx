@@ -2,6 +2,7 @@ import { ArrowLeft } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import type { Event } from '#shared/events/event'
 import { Heading, Key } from '../parts/controls'
+import { firstsOf } from '../parts/tickets'
 import { useVisit } from '../state/visit'
 import { momentOf, money, named, text } from '../words'
 
@@ -25,6 +26,8 @@ interface FullScreenPlanProps {
 /** Gives the seating plan a phone's whole screen, with one line for the performance and one for the basket. */
 export function FullScreenPlan({ event, warning, onClose, children }: FullScreenPlanProps) {
   const basket = useVisit(state => state.basket)
+  const lines = basket?.lines ?? []
+  const isMixed = lines.some(({ eventId }) => eventId !== event.eventId)
   return (
     <div data-full-screen className="flex min-h-0 grow flex-col bg-surface">
       <div className="flex items-center gap-1 p-1.5">
@@ -40,8 +43,14 @@ export function FullScreenPlan({ event, warning, onClose, children }: FullScreen
         className="flex items-center gap-2 border-line border-t px-3 py-2"
       >
         <p className="grow text-tender">
-          {text.tickets(basket?.lines.length ?? 0)}
+          {text.tickets(lines.length)}
           {basket && ` · ${money(basket.totalMinor, basket.currency)}`}
+          {isMixed &&
+            firstsOf(lines).map(({ eventId, eventName, eventStart }) => (
+              <span key={eventId} className="block text-meta">
+                <bdi>{named(eventName)}</bdi> {momentOf(eventStart)}
+              </span>
+            ))}
           <span role="status" className="block text-meta text-warn">
             {warning}
           </span>

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import type { CustomerTicket } from '#shared/audience/contract'
 import { productionOf } from '#shared/events/production-of'
 import { kept } from '../basket/requests'
@@ -11,14 +10,13 @@ import { momentOf, text } from '../words'
 import type { KioskSale } from './use-inventory'
 
 /** A customer who opens another date of the production in their basket has often picked the wrong one at first. */
-export function OtherDate({ sale: { event, lines } }: { sale: KioskSale }) {
+export function OtherDate({ sale: { event }, onAsWell }: { sale: KioskSale; onAsWell(): void }) {
   const events = useEvents(state => state.events)
   const basket = useVisit(state => state.basket)
-  const [isAnswered, setAnswered] = useState(lines.length > 0)
   const isOtherDate = ({ eventId }: CustomerTicket) =>
     eventId !== event.eventId && productionOf(events?.get(eventId) ?? { eventId }) === productionOf(event)
   const others = basket?.lines.filter(isOtherDate) ?? []
-  if (isAnswered || others.length === 0) return null
+  if (others.length === 0) return null
   const say = text.event.otherDate
   const dates = firstsOf(others).map(({ eventStart }) => momentOf(eventStart))
   return (
@@ -28,7 +26,7 @@ export function OtherDate({ sale: { event, lines } }: { sale: KioskSale }) {
         <Key kind="primary" onClick={() => choose(now => kept(now.filter(line => !isOtherDate(line))))}>
           {say.instead}
         </Key>
-        <Key onClick={() => setAnswered(true)}>{say.asWell}</Key>
+        <Key onClick={onAsWell}>{say.asWell}</Key>
       </div>
     </div>
   )

@@ -209,7 +209,8 @@ test(
     await window.touch('Favourite')
     await window.send('New here?', { 'Last name': strange, ...account })
     await expect(window.button('Account')).toBeVisible()
-    await window.touch('Favourite')
+    // The form is filled in so quickly that another touch here could count as a double tap.
+    await window.button('Favourite').press('Enter')
     await expect(window.button('Favourite')).toHaveAttribute('aria-pressed', 'true')
     await window.touch('Notify me')
     await page.getByLabel('When to notify me').selectOption('10')

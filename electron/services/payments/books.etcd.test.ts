@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { allEnglish } from '#shared/base/venue-languages'
 import { amountOf } from '#shared/drawers/figures'
+import { zReport } from '#shared/drawers/paper/reports'
+import { catalogues } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { dueBackMinor, leftMinor } from '#shared/orders/order-rules'
 import type { ReportName } from '#shared/reports/reports'
@@ -128,6 +130,21 @@ it.each(['card', 'cash'] as const)(
     expect(report.sections[0]?.expectedMinor).toBe(100_00 - cashMinor)
   },
 )
+
+it('names Stripe’s part of the card takings in a Z report', async () => {
+  const till = await fixture.start()
+  const shift = await openShift(till, 1, 0)
+  const { orderId } = await fixture.sell(till, 0, 1)
+  const places = (await fixture.order(orderId)).lines.slice(0, 1).map(placeOf)
+  await till.selling.refund(till.seller, { ...on(orderId), places, amountMinor: 7_00 })
+  await sent(till, 1)
+  const words = { ...catalogues.en, timeZone: 'UTC', people: {}, named: String }
+  const { summary = [] } = zReport(await closeShift(till, shift, { EUR: 0 }), words)
+  expect(summary.slice(1, 3)).toMatchObject([
+    { label: 'Card takings', value: expect.stringMatching(/^.€7\.00$/) },
+    { label: 'of which through Stripe', value: expect.stringMatching(/^.€7\.00$/) },
+  ])
+})
 
 it('expects only the card terminal’s own payments in its total', async () => {
   const till = await fixture.start()

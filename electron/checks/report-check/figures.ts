@@ -64,8 +64,8 @@ export function grossByRate(
   )
 }
 
-function channelOf({ seller, terminalId, settledBy = terminalId }: Order): string {
-  if (settledBy === tillElsewhere) return 'imported'
+function channelOf({ seller, terminalId }: Order): string {
+  if (terminalId === tillElsewhere) return 'imported'
   if (seller === shopSeller) return 'online'
   return seller === windowSeller ? 'kiosk' : seller.startsWith('api:') ? 'api' : 'counter'
 }

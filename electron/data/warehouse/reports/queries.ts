@@ -23,10 +23,10 @@ const isRevenue = `status IN (${revenueStates.map(status => `'${status}'`).join(
 
 const isSoldHere = `terminal_id <> '${tillElsewhere}'`
 
-/** Where each order was made. */
+/** Where each order was made. Its number tells, whereas `terminal_id` is the till at which it was paid. */
 const channels = `(
       SELECT order_id, CASE
-        WHEN NOT ${isSoldHere} THEN 'imported' WHEN seller = '${shopSeller}' THEN 'online'
+        WHEN starts_with(number, '${tillElsewhere}-') THEN 'imported' WHEN seller = '${shopSeller}' THEN 'online'
         WHEN seller = '${windowSeller}' THEN 'kiosk' WHEN starts_with(seller, 'api:') THEN 'api' ELSE 'counter' END AS channel
       FROM orders)`
 

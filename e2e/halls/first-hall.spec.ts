@@ -93,7 +93,7 @@ test(
     await new SignInPage(second).signInAs('admin')
     await first.getByRole('link', { name: 'Manage' }).click()
     await first.getByRole('link', { name: 'Halls' }).click()
-    await field(first, 'Hall name').fill(`Loft ${test.info().retry}`)
+    await field(first, 'Hall name').fill('Loft')
     await first.keyboard.press('Enter')
     await lines(first).fill('A-B 1-5\nB-A 3')
     await first.keyboard.press('Control+Enter')

@@ -19,7 +19,7 @@ import { inProject, say } from './project.mjs'
  * @property {(report: any) => Counts} read
  * @property {{ line: RegExp, unit: string }} [progress] the line that the step prints for each finished item
  *
- * @typedef {{ passed: number, failed: number, skipped: number, atSecondTry?: string[], times?: Time[] }} Counts
+ * @typedef {{ passed: number, failed: number, skipped: number, times?: Time[] }} Counts
  * @typedef {{ path: string, seconds: number }} Time the duration of one file's tests
  * @typedef {Counts & { name: string, seconds: number, output: string }} Outcome
  */
@@ -31,10 +31,6 @@ export const vitestReport = name => ({
     passed: report.numPassedTests,
     failed: report.numFailedTests,
     skipped: report.numPendingTests + report.numTodoTests,
-    atSecondTry: report.testResults
-      .flatMap(file => file.assertionResults)
-      .filter(test => test.status === 'passed' && test.failureMessages?.length > 0)
-      .map(test => `${test.fullName}\n${indent(test.failureMessages[0].slice(0, 2_000))}`),
     times: report.testResults.map(file => ({
       path: file.name,
       seconds: (file.endTime - file.startTime) / 1000,
@@ -47,19 +43,13 @@ export const vitestReport = name => ({
 export const playwrightReport = name => ({
   path: inProject('out', 'test', `${name}.json`),
   read: ({ stats, suites }) => ({
-    passed: stats.expected + stats.flaky,
-    failed: stats.unexpected,
+    passed: stats.expected,
+    failed: stats.unexpected + stats.flaky,
     skipped: stats.skipped,
-    atSecondTry: suites.flatMap(flakyIn),
     times: suites.flatMap(timesIn),
   }),
   progress: { line: /^ +(✓|✘|ok|x|-) +\d+ /, unit: 'tests' },
 })
-
-const flakyIn = ({ specs, suites = [] }) => [
-  ...specs.filter(spec => spec.tests.some(test => test.status === 'flaky')).map(spec => spec.title),
-  ...suites.flatMap(flakyIn),
-]
 
 const timesIn = ({ specs, suites = [] }) => [
   ...specs.flatMap(({ file, tests }) =>
@@ -141,11 +131,10 @@ function readReport({ path, read }) {
 }
 
 /** @param {Outcome} outcome */
-export function describe({ name, seconds, passed, failed, skipped, atSecondTry = [], output }) {
+export function describe({ name, seconds, passed, failed, skipped, output }) {
   const counts = `${passed} passed, ${failed} failed, ${skipped} skipped`
   const line = `${failed > 0 ? '✗' : '✓'} ${name} (${counts}, ${seconds.toFixed(1)} s)`
-  const late = atSecondTry.map(title => `  passed only on the second attempt: ${title}`)
-  return [line, ...late, ...(failed > 0 ? [indent(withoutPassed(output))] : [])].join('\n')
+  return failed > 0 ? `${line}\n${indent(withoutPassed(output))}` : line
 }
 
 /** Output from a thousand passing tests would bury the one that failed. */

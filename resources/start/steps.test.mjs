@@ -95,18 +95,7 @@ describe('many steps', () => {
   })
 })
 
-it('names the tests that passed only on retry', () => {
-  const spec = (title, status) => ({ title, tests: [{ status }] })
-  const suites = [{ specs: [spec('steady', 'expected')], suites: [{ specs: [spec('shaky', 'flaky')] }] }]
-  const stats = { expected: 7, flaky: 1, unexpected: 0, skipped: 3 }
-  const counts = playwrightReport('any').read({ stats, suites })
-  expect(describeOutcome({ name: 'specs', seconds: 1, ...counts })).toBe(
-    '✓ specs (8 passed, 0 failed, 3 skipped, 1.0 s)\n  passed only on the second attempt: shaky',
-  )
-  const assertionResults = [
-    { fullName: 'steady', status: 'passed', failureMessages: [] },
-    { fullName: 'shaky', status: 'passed', failureMessages: ['timed out'] },
-  ]
-  const report = { ...vitest(2, 0), testResults: [{ assertionResults }] }
-  expect(vitestReport('any').read(report).atSecondTry).toEqual(['shaky\n    timed out'])
+it('counts a spec that passed only on a retry as failed', () => {
+  const stats = { expected: 7, flaky: 1, unexpected: 2, skipped: 3 }
+  expect(playwrightReport('any').read({ stats, suites: [] })).toMatchObject({ passed: 7, failed: 3 })
 })

@@ -22,16 +22,12 @@ const engineTests = vitestStep('the engine with etcd', ['engine'])
 // The etcd tests spend much of their time waiting, so the static checks run alongside them.
 const quickStages = [alone(unitTests), [[engineTests], sourceChecks]]
 
-/** The long tests kill processes and wait for elections, and CI machines are shared. */
-const retries = process.env.CI ? 1 : 0
-
 const longStages = [
   alone(vitestStep('the other tests with one node', ['etcd'])),
-  alone(vitestStep('long tests with etcd', ['long'], [`--retry=${retries}`])),
-  // A violation may never reproduce, so chaos tests are not retried.
+  alone(vitestStep('long tests with etcd', ['long'])),
   alone(vitestStep('sales under faults', ['chaos'])),
-  alone(vitestStep('builds and packages', ['built'], [`--retry=${retries}`])),
-  alone(vitestStep('the Windows package under Wine', ['wine'], [`--retry=${retries}`])),
+  alone(vitestStep('builds and packages', ['built'])),
+  alone(vitestStep('the Windows package under Wine', ['wine'])),
 ]
 
 /** @type {Record<string, Tier>} */
@@ -96,7 +92,6 @@ function specs(name, projects, tier) {
     args: [
       ...[inProject('node_modules/@playwright/test/cli.js'), 'test', '--reporter=list,json'],
       ...projects.map(project => `--project=${project}`),
-      `--retries=${tier === 'long' ? retries : 0}`,
     ],
     env: {
       PLAYWRIGHT_JSON_OUTPUT_FILE: report.path,

@@ -20,7 +20,7 @@ import { soaking } from '../../tools/testing/seed'
 // Each test continues with the venue left by the previous one, because setting one up is slow.
 describe.skipIf(!mayMakeNetworks())(
   'three computers (needs network namespaces)',
-  { timeout: 400_000, retry: 0 },
+  { timeout: 400_000 },
   () => {
     let site: Site
     let office: Computer

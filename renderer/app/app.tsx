@@ -113,7 +113,8 @@ function useStation() {
 function Gate() {
   const isForeign = useConnection(state => state.status === 'connecting' && state.isForeign)
   const session = useSession()
-  const status = useTerminal(state => state.status)
+  // The rest of the status changes every few seconds, and would render the whole screen again.
+  const closing = useTerminal(state => state.status?.closing)
   const welcome = useTerminal(state => state.welcome)
   const { guide } = useRestoreGuide()
   const isRepairing = useComputers(({ topology, repair }) => repair !== null && topology?.stop !== undefined)
@@ -121,7 +122,7 @@ function Gate() {
   const station = useStation()
 
   if (isForeign) return <WrongAddress why="foreignKey" />
-  const question = status?.closing && <ClosingQuestion tills={status.closing} />
+  const question = closing && <ClosingQuestion tills={closing} />
   if (guide && !isChoosing && session.status !== 'unknown') return question || <RestoreGuide {...guide} />
   if (station)
     return (

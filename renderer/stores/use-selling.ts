@@ -1,3 +1,4 @@
+import { useShallow } from 'zustand/react/shallow'
 import { isDiskPhase, stoppedPhases } from '#shared/base/stopped-phases'
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { type ConnectionState, useConnection } from '../transport'
@@ -14,8 +15,7 @@ export type SellingStatus =
 /** A hook that returns whether selling is possible. */
 export function useSelling(): SellingStatus {
   const connection = useConnection()
-  const status = useTerminal(state => state.status)
-  return sellingOf(connection, status)
+  return useTerminal(useShallow(({ status }) => sellingOf(connection, status)))
 }
 
 /** Whether selling is possible now, for use outside React. */
@@ -46,9 +46,10 @@ function sellingOf(connection: ConnectionState, status: TerminalStatus | undefin
 /** The time when this page was last in sync with the cluster. Undefined while the page is live. */
 export function useStaleSince(): string | number | undefined {
   const connection = useConnection()
-  const status = useTerminal(state => state.status)
-  if (connection.status === 'connecting') return connection.since
-  if (isDiskPhase(status?.phase)) return status?.syncedAt
-  const isLive = !status || status.phase === 'selling' || status.phase === 'electing'
-  return isLive ? undefined : (status.syncedAt ?? status.since)
+  return useTerminal(({ status }) => {
+    if (connection.status === 'connecting') return connection.since
+    if (isDiskPhase(status?.phase)) return status?.syncedAt
+    const isLive = !status || status.phase === 'selling' || status.phase === 'electing'
+    return isLive ? undefined : (status.syncedAt ?? status.since)
+  })
 }

@@ -4,8 +4,9 @@ import { ClusterFailure, type Connection } from '../model'
 /** The state is `electing` after one missed answer, as during a leader election, and `lost` after two in a row. */
 export type Quorum = 'there' | 'electing' | 'lost'
 
-const askEveryMs = 1_000
-/** With this deadline, if the quorum is lost just after a response, the loss is reported 2.8 s later. */
+/** Just over half the interval of a till's heartbeat, so that an idle till writes once between heartbeats, not twice. */
+const askEveryMs = 1_050
+/** With this deadline, if the quorum is lost just after a response, the loss is reported 2.85 s later. */
 const deadlineMs = 900
 
 /**

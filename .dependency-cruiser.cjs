@@ -221,8 +221,7 @@ const packageHomes = {
   // Benchmarks compare our client with plain etcd3. The chaos test uses etcd3 for its independent watch and for faults
   // that need admin calls. Tests use it to create etcd users, which the application never does.
   etcd3: ['electron/cluster/etcd', 'electron/tools/bench', 'electron/tools/chaos', 'electron/tools/testing'],
-  // One benchmark duplicates sales until its reporting database holds millions of tickets. The store has no API for that.
-  '@duckdb': ['electron/data/warehouse', 'electron/tools/bench'],
+  '@duckdb': ['electron/data/warehouse'],
   koffi: ['electron/platform/os/windows', 'electron/tools/testing'],
   ws: [
     'electron/hosts/browser',

@@ -1,12 +1,16 @@
+import { expect } from '@playwright/test'
 import { temporaryDataDir } from '../drivers/till'
 import { CounterPage } from '../pages/counter-page'
 import { startPlainDesktop } from './plain-desktop'
 
 /** Starts a new demo in Electron, waits for its reports to catch up, and runs `measure` at the counter. */
-export async function atCounter<T>(measure: (counter: CounterPage, pid: number) => Promise<T>): Promise<T> {
+export async function atCounter<T>(
+  checkout: string,
+  measure: (counter: CounterPage, pid: number) => Promise<T>,
+): Promise<T> {
   const folder = await temporaryDataDir()
   try {
-    await using desktop = await startPlainDesktop(folder.dataDir)
+    await using desktop = await startPlainDesktop(checkout, folder.dataDir)
     const { page, pid } = desktop
     page.setDefaultTimeout(120_000)
     await page.getByRole('button', { name: 'See revenue' }).click()
@@ -18,4 +22,19 @@ export async function atCounter<T>(measure: (counter: CounterPage, pid: number) 
   } finally {
     await folder.remove()
   }
+}
+
+export async function open(counter: CounterPage, event: string): Promise<void> {
+  await counter.search(event)
+  await counter.openEvent(event)
+  await counter.search('')
+  await counter.page.keyboard.press('Escape')
+}
+
+/** Like `CounterPage.empty`, but it also knows the wording of release 0.11.0. */
+export async function emptyBasket({ page, basket }: CounterPage): Promise<void> {
+  await expect(async () => {
+    await page.keyboard.press('Escape')
+    await expect(basket).toContainText(/The basket is empty|Nothing chosen yet/, { timeout: 500 })
+  }).toPass()
 }

@@ -1,52 +1,48 @@
-import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
-import { measureDrag } from './drag'
-import { inWords } from './figure'
-import { measureMap } from './map'
+import { CommandFailure } from '../../electron/hosts/cli/command'
+import { harnessHelp, harnessOptions, type Measurements, measure } from '../../electron/tools/bench/harness'
 import { measurePriceKey } from './price-key'
-import { measureRecovery } from './recovery'
-import { measureReports } from './reports'
+import { prepareReports } from './reports'
 import { measureRest } from './rest'
-import { measureSales } from './sales'
 import { measureStart } from './start'
-import { measureSubscribers } from './subscribers'
 
-/**
- * `npm run figures` measures the built page's performance in a real browser. `map` (the default) measures the seating
- * plan on a recorded feed. `sales` sells at a real till. `drag` drags sections in the hall editor. `subscribers` follows
- * an event through the API. `start`, `price-key` and `rest` measure the demo in Electron. `recovery` restores a backup
- * that is missing a thousand changes. `reports` opens every report view with `--orders` orders.
- */
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    json: { type: 'boolean', default: false },
-    sales: { type: 'string', default: '1000' },
-    orders: { type: 'string', default: '142000' },
-    runs: { type: 'string', default: '5' },
+/** `npm run figures` measures the built application's screens. The core's measurements are in `cli bench`. */
+const figures: Measurements = {
+  start: {
+    summary: 'from the start of the demo in Electron to the sign-in',
+    runs: 5,
+    prepare: async setting => () => measureStart(setting),
   },
+  'price-key': {
+    summary: 'from a price key to the ticket on the screen, in Electron',
+    runs: 1,
+    prepare: async setting => () => measurePriceKey(setting),
+  },
+  rest: {
+    summary: 'the memory and CPU time of the demo at rest, in Electron',
+    runs: 1,
+    prepare: async setting => () => measureRest(setting),
+  },
+  reports: {
+    summary: 'every report view in Chromium, with 142,000 orders',
+    runs: 5,
+    prepare: prepareReports,
+  },
+}
+
+const io = {
+  out: (line: string) => void process.stdout.write(`${line}\n`),
+  err: (line: string) => void process.stderr.write(`${line}\n`),
+}
+const given = parseArgs({
+  allowPositionals: true,
+  options: { ...harnessOptions, json: { type: 'boolean' }, help: { type: 'boolean' } },
 })
-const say = (line: string) => process.stderr.write(`${line}\n`)
-const [what = 'map'] = positionals
-const measures: Record<string, typeof measureMap> = {
-  map: measureMap,
-  drag: measureDrag,
-  sales: () => measureSales(Number(values.sales), say),
-  subscribers: measureSubscribers,
-  start: () => measureStart(Number(values.runs), say),
-  'price-key': measurePriceKey,
-  reports: () => measureReports(Number(values.orders), Number(values.runs), say),
-  rest: measureRest,
-  recovery: measureRecovery,
-}
-const measure = measures[what]
-if (!measure) {
-  say(`There are no figures "${what}". Choose one of: ${Object.keys(measures).join(', ')}.`)
-  process.exit(2)
-}
-const figures = await measure(say)
-if (values.json) process.stdout.write(`${JSON.stringify(figures)}\n`)
-else {
-  process.stdout.write(`processes that want a processor, last minute: ${loadavg()[0]?.toFixed(1)}\n`)
-  for (const figure of figures) process.stdout.write(`${inWords(figure)}\n`)
+try {
+  if (given.values.help) io.out(harnessHelp(figures))
+  else await measure('figures', figures, { ...given, io, signal: new AbortController().signal })
+} catch (error) {
+  if (!(error instanceof CommandFailure)) throw error
+  io.err(error.message)
+  process.exitCode = error.exitStatus
 }

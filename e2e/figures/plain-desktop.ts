@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { chromium, expect, type Page } from '@playwright/test'
 import { installedElectron } from '../../resources/start/runtime.mjs'
@@ -17,14 +16,13 @@ export interface PlainDesktop extends AsyncDisposable {
 }
 
 /**
- * Starts the built application as a user would, and connects only to its window. The spec driver is not used because it
+ * Starts a checkout's built application as a user would, and connects only to its window. The spec driver is not used because it
  * attaches a debugger to the main process, which costs time and memory.
  */
-export async function startPlainDesktop(dataDir: string): Promise<PlainDesktop> {
+export async function startPlainDesktop(checkout: string, dataDir: string): Promise<PlainDesktop> {
   const runtime = installedElectron()
   if (!runtime) throw new Error("Electron's runtime is not installed: `npm start` fetches it")
-  const project = join(import.meta.dirname, '..', '..')
-  const args = [...runtime.args, '--remote-debugging-port=0', project, ...flagsOf(dataDir, { demo: true })]
+  const args = [...runtime.args, '--remote-debugging-port=0', checkout, ...flagsOf(dataDir, { demo: true })]
   const begun = performance.now()
   const child = spawn(runtime.command, args, {
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -1,8 +1,7 @@
+import type { Figure, Setting } from '../../electron/tools/bench/harness'
+import { percentile } from '../../electron/tools/bench/statistics'
 import type { CounterPage } from '../pages/counter-page'
-import { atCounter } from './at-counter'
-import type { Figure } from './figure'
-import { open } from './sales'
-import { quantile } from './statistics'
+import { atCounter, emptyBasket, open } from './at-counter'
 
 const baskets = 70
 const ticketsInBasket = 3
@@ -10,8 +9,8 @@ const ticketsInBasket = 3
 const betweenKeysMs = 120
 
 /** Presses `F1` at the counter in Electron, and measures how long each ticket takes to appear in the basket. */
-export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> {
-  return atCounter(async counter => {
+export function measurePriceKey({ checkout, say }: Setting): Promise<Figure[]> {
+  return atCounter(checkout, async counter => {
     const figures: Figure[] = []
     for (const [kind, event, unit] of [
       ['a seat, chosen and held', 'The Salt Road', 'seat'],
@@ -23,11 +22,10 @@ export function measurePriceKey(say: (line: string) => void): Promise<Figure[]> 
       figures.push(
         {
           what: `from a price key to ${kind}, on the screen: p95`,
-          goal: 50,
-          seen: quantile(ms, 0.95),
+          seen: percentile(ms, 0.95),
           unit: 'ms',
         },
-        { what: '… p50', goal: Number.NaN, seen: quantile(ms, 0.5), unit: 'ms' },
+        { what: `… to ${kind}: p50`, seen: percentile(ms, 0.5), unit: 'ms' },
       )
     }
     return figures
@@ -44,7 +42,7 @@ async function pressMany(counter: CounterPage, unit: string): Promise<number[]> 
       ms.push(await watched.evaluate(({ drawnMs }) => drawnMs))
       await page.waitForTimeout(betweenKeysMs)
     }
-    await counter.empty()
+    await emptyBasket(counter)
   }
   return ms
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
+import type { Figure, Setting } from '../../electron/tools/bench/harness'
 import { atCounter } from './at-counter'
-import type { Figure } from './figure'
 
 const settleMs = 20_000
 const restMs = 60_000
@@ -26,8 +26,8 @@ interface Cost {
 }
 
 /** Leaves the counter open in Electron for a minute, and totals the resource usage of all processes. Requires Linux's /proc. */
-export function measureRest(say: (line: string) => void): Promise<Figure[]> {
-  return atCounter(async (_counter, pid) => {
+export function measureRest({ checkout, say }: Setting): Promise<Figure[]> {
+  return atCounter(checkout, async (_counter, pid) => {
     say(`resting for ${(settleMs + restMs) / 1_000} s`)
     await pause(settleMs)
     const before = new Map(familyOf(pid).map(processId => [processId, costOf(processId).processorMs]))
@@ -37,14 +37,15 @@ export function measureRest(say: (line: string) => void): Promise<Figure[]> {
     const rows = (what: string, unit: string, of: (cost: Cost) => number): Figure[] => {
       const row = (name: string, some: Cost[]) => {
         const seen = some.reduce((sum, cost) => sum + of(cost), 0)
-        return { what: name, goal: Number.NaN, seen, unit }
+        return { what: name, seen, unit }
       }
       const ofPart = (name: string) => costs.filter(({ part }) => part === name)
-      return [row(what, costs), ...parts.map(([name]) => row(`… ${name}`, ofPart(name)))]
+      return [row(what, costs), ...parts.map(([name]) => row(`${what}: ${name}`, ofPart(name)))]
     }
     return [
-      ...rows(`memory (PSS) of all ${costs.length} processes at rest`, 'MiB', cost => cost.mebibytes),
-      ...rows('their share of one core', '%', share),
+      { what: 'processes', seen: costs.length, unit: '' },
+      ...rows('memory (PSS)', 'MiB', cost => cost.mebibytes),
+      ...rows('share of a core', '%', share),
     ]
   })
 }

@@ -1,34 +1,26 @@
+import type { Figure, Setting } from '../../electron/tools/bench/harness'
 import { temporaryDataDir } from '../drivers/till'
-import type { Figure } from './figure'
 import { startPlainDesktop } from './plain-desktop'
-import { quantile } from './statistics'
 
-/** Starts the demo in `runs` empty folders, then starts it again in each folder once the folder is populated. */
-export async function measureStart(runs: number, say: (line: string) => void): Promise<Figure[]> {
-  const first: number[] = []
-  const filled: number[] = []
-  for (let run = 1; run <= runs; run++) {
-    const folder = await temporaryDataDir()
-    try {
-      first.push(await secondsToSignIn(folder.dataDir))
-      filled.push(await secondsToSignIn(folder.dataDir))
-      say(`run ${run}: ${first.at(-1)?.toFixed(2)} s with filling, then ${filled.at(-1)?.toFixed(2)} s`)
-    } finally {
-      await folder.remove()
-    }
+/** Starts the demo in an empty folder, and again once the folder is filled. */
+export async function measureStart({ checkout }: Setting): Promise<Figure[]> {
+  const { dataDir, remove } = await temporaryDataDir()
+  try {
+    return [
+      { what: 'the first start, with filling', seen: await secondsToSignIn(checkout, dataDir), unit: 's' },
+      {
+        what: 'from the start of a filled demo to the sign-in',
+        seen: await secondsToSignIn(checkout, dataDir),
+        unit: 's',
+      },
+    ]
+  } finally {
+    await remove()
   }
-  const rows = (what: string, goal: number, seconds: number[]): Figure[] => [
-    { what: `${what}, median of ${runs}`, goal, seen: quantile(seconds, 0.5), unit: 's' },
-    { what: '… the longest', goal: Number.NaN, seen: Math.max(...seconds), unit: 's' },
-  ]
-  return [
-    ...rows('from the start of a filled demonstration to the sign-in', 3, filled),
-    ...rows('its first start, with filling', 10, first),
-  ]
 }
 
-async function secondsToSignIn(dataDir: string): Promise<number> {
-  await using desktop = await startPlainDesktop(dataDir)
+async function secondsToSignIn(checkout: string, dataDir: string): Promise<number> {
+  await using desktop = await startPlainDesktop(checkout, dataDir)
   // Let the till finish starting and write its caches, as it would while a user looks at the screen.
   await desktop.page.waitForTimeout(3_000)
   return desktop.startMs / 1_000

@@ -10,7 +10,7 @@ function offNetwork<Command>(command: Command): Command {
 export const checkoutCommands: CliCommands = {
   ...installedCommands,
   bench: {
-    summary: 'measures performance against raw etcd operations',
+    summary: 'measures performance, alone or against another checkout',
     load: async () => offNetwork((await import('./bench')).benchCommand),
   },
   campaign: {

@@ -10,9 +10,6 @@ export function countOf(values: Invocation['values'], name: string, otherwise: n
   return count
 }
 
-/** How many pairs to measure. A 95 % interval needs at least six. */
-export const pairsOf = (values: Invocation['values']) => countOf(values, 'pairs', 12, 6)
-
 /** How many nodes the bench's own cluster has. @throws CommandFailure when it is not 1, 3 or 5. */
 export function nodesOf(values: Invocation['values']): 1 | 3 | 5 {
   const nodes = countOf(values, 'nodes', 3)

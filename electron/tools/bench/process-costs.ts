@@ -23,11 +23,6 @@ export async function writtenBytes(pids: readonly number[]): Promise<number> {
   return bytes
 }
 
-/** A process's anonymous memory (not backed by a file). */
-export async function ownBytes(pid: number): Promise<number> {
-  return 1_024 * Number(/^RssAnon:\s+(\d+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1])
-}
-
 /** The processes that have this text in their command line. */
 export async function pidsWith(text: string): Promise<number[]> {
   const pids = (await readdir('/proc')).map(Number).filter(Boolean)

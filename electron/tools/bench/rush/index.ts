@@ -1,17 +1,16 @@
 import { setMaxListeners } from 'node:events'
-import { loadavg } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createSecureContext } from 'node:tls'
-import { type CliCommand, CommandFailure } from '../../../hosts/cli/command'
+import { CommandFailure } from '../../../hosts/cli/command'
 import { Running } from '../../../terminal/running'
 import { ensureBuilt } from '../../testing/built'
 import { withoutCaddy } from '../../testing/caddy'
 import { startCluster, type TestCluster } from '../../testing/cluster'
 import { countOf, nodesOf } from '../flags'
-import { percentile } from '../latencies'
+import type { Figure, Run, Setting } from '../harness'
 import { usedSeconds } from '../process-costs'
-import { launchBrowser } from '../start/browser'
-import { firstPage, openCounter } from './pages'
+import { percentile } from '../statistics'
+import { firstPage, launchBrowser, openCounter } from './pages'
 import { openVenue, type RushVenue, seatsPerRow } from './venue'
 import { verdictOf, withoutTickets } from './verdict'
 import { type Crowd, visit } from './visitor'
@@ -91,7 +90,6 @@ export async function rush(cluster: TestCluster, { visitors, seats, kills, signa
         }),
     ])
     const [generatorSeconds, tillSeconds] = (await used()).map((now, n) => tenths(now - (usedBefore[n] ?? 0)))
-    const load = tenths(loadavg()[0] ?? 0)
     if (kills) await until(async () => (await withoutTickets(venue)).length === 0, 1_000, signal)
 
     const { orders, cashierOrders, wrong } = await verdictOf(venue)
@@ -100,7 +98,6 @@ export async function rush(cluster: TestCluster, { visitors, seats, kills, signa
     const waitsMs = visits.map(({ waitedMs }) => waitedMs)
     const seconds = (Math.max(begunAt + 1, ...paid.map(({ endedAt }) => endedAt)) - begunAt) / 1_000
     return {
-      name: 'rush',
       visitors,
       orders,
       seconds: tenths(seconds),
@@ -122,7 +119,6 @@ export async function rush(cluster: TestCluster, { visitors, seats, kills, signa
       ...afterKill,
       tillSeconds,
       generatorSeconds,
-      load,
       ok: errors.length === 0 && Object.values(wrong).every(count => count === 0),
     }
   } finally {
@@ -130,16 +126,19 @@ export async function rush(cluster: TestCluster, { visitors, seats, kills, signa
   }
 }
 
-/** `cli bench rush`. Requires Linux, on which every address of 127.0.0.0/8 is local. */
-export const benchRush: CliCommand['run'] = async ({ values, flags, io, signal }) => {
+/** Requires Linux, on which every address of 127.0.0.0/8 is local. A run fails if a visitor sees an error or is wronged. */
+export async function prepareRush({ values, signal }: Setting): Promise<Run> {
   const [visitors, seats] = [countOf(values, 'clients', 1_000), countOf(values, 'tickets', 1_200)]
   if (seats % seatsPerRow !== 0)
     throw new CommandFailure(`--tickets must be a multiple of ${seatsPerRow}.`, 2)
   if (withoutCaddy) throw new CommandFailure(`This bench ${withoutCaddy}.`)
   await ensureBuilt()
-  await using cluster = await startCluster({ nodes: nodesOf(values) })
-  const found = await rush(cluster, { visitors, seats, kills: values.kill === true, signal })
-  if (flags.json) io.out(JSON.stringify(found))
-  else for (const [name, value] of Object.entries(found)) io.out(`${name.padEnd(24)}${value ?? ''}`)
-  return found.ok ? 0 : 1
+  return async () => {
+    await using cluster = await startCluster({ nodes: nodesOf(values) })
+    const { ok, ...found } = await rush(cluster, { visitors, seats, kills: values.kill === true, signal })
+    if (!ok) throw new CommandFailure(`The rush went wrong: ${JSON.stringify(found)}`)
+    return Object.entries(found).flatMap<Figure>(([what, seen]) =>
+      typeof seen === 'number' ? { what, seen, unit: '' } : [],
+    )
+  }
 }

@@ -1,7 +1,21 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Browser } from '@playwright/test'
-import { interactionsOf, watchInteractions } from '../interactions'
+import { type Browser, chromium } from '@playwright/test'
+import { findBrowser } from '../../../hosts/browser/find-browser'
+import { CommandFailure } from '../../../hosts/cli/command'
+import { inpMsOf, watchInteractions } from './interactions'
 import { admin } from './venue'
+
+export function launchBrowser(): Promise<Browser> {
+  const executablePath = findBrowser()?.path
+  if (executablePath === undefined)
+    throw new CommandFailure('This bench needs a Chromium, Chrome or Edge; TICKETCD_BROWSER may name one.')
+  return chromium.launch({
+    executablePath,
+    // Chromium's sandbox does not run as root.
+    chromiumSandbox: process.getuid?.() !== 0,
+    args: ['--disable-background-networking', '--disable-component-update', '--disable-sync'],
+  })
+}
 
 /** Loads the shop's first page. @returns the files that it needs, and the bytes of everything but pictures as sent */
 export async function firstPage(browser: Browser, url: string) {
@@ -42,6 +56,6 @@ export async function openCounter(browser: Browser, address: string) {
   await watchInteractions(page)
   return async (over: AbortSignal): Promise<number> => {
     while (!over.aborted) await sell()
-    return (await interactionsOf(page)).inpMs
+    return inpMsOf(page)
   }
 }

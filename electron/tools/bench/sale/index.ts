@@ -1,29 +1,65 @@
-import { loadavg } from 'node:os'
-import type { Invocation } from '../../../hosts/cli/command'
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { CommandFailure } from '../../../hosts/cli/command'
 import { startCluster } from '../../testing/cluster'
-import { countOf, nodesOf, pairsOf } from '../flags'
-import { besideInWords, saleInWords } from './report'
-import { type BenchRowName, measureRow, titles } from './rows'
+import { countOf, nodesOf } from '../flags'
+import type { Figure, Run, Setting } from '../harness'
+import type { BenchSaleMode } from './terminal-process'
+import type { ThroughputFigures } from './terminals'
+
+/** How long each side runs under load. Sales in flight at the end do not count, so each client needs time for many sales. */
+const loadMsOf = (clients: number) => Math.max(1_000, 125 * clients)
+/** How long to run unmeasured load first, because freshly loaded code takes three times as long. */
+const warmUpMs = 8_000
 
 /**
- * `cli bench sale`: the orders per second that terminals commit, compared with bare clients that put exactly the same
- * load on the cluster (the same transactions, and one watch each).
+ * Compares the orders a second that terminals commit with those of bare clients that put the same load on the cluster
+ * (the same transactions, and one watch each). A run fails if an acknowledged order is missing.
  */
-export async function benchSale({ flags, values, io }: Invocation): Promise<number> {
-  const clients = countOf(values, 'clients', 16)
-  const pairs = pairsOf(values)
-  await using cluster = await startCluster({ nodes: nodesOf(values) })
-  const measure = (row: BenchRowName) => measureRow(cluster, row, { clients, pairs, io })
-  const atOnce = await measure('atOnce')
-  const held = await measure('held')
-  const transactionsAlone = await measure('transactionsAlone')
-  if (flags.json) {
-    io.out(JSON.stringify({ name: 'sale', clients, ...atOnce, held, transactionsAlone }))
-    return 0
+export async function prepareSales(
+  { checkout, values, running }: Setting,
+  way: BenchSaleMode,
+  usualClients: number,
+): Promise<Run> {
+  const count = countOf(values, 'clients', usualClients)
+  const { startTerminals } = await terminalsOf(checkout)
+  const cluster = await startCluster({ nodes: nodesOf(values) })
+  running.atEnd(async () => cluster[Symbol.asyncDispose]())
+  const terminals = await startTerminals(cluster, { count, way, watching: true })
+  running.atEnd(async () => terminals[Symbol.asyncDispose]())
+  const loadMs = loadMsOf(count)
+  for (let ms = 0; ms < warmUpMs; ms += loadMs) await terminals.warmUp(loadMs)
+  let runs = 0
+  return async () => {
+    const early = runs++ % 2 ? await terminals.repeat(loadMs) : undefined
+    const ours = await terminals.sell(loadMs)
+    const raw = early ?? (await terminals.repeat(loadMs))
+    await terminals.verify()
+    return figuresOf(ours, raw)
   }
-  io.out(`Load of this computer: ${loadavg()[0]}`)
-  for (const line of besideInWords(clients)) io.out(line)
-  for (const [row, measured] of Object.entries({ atOnce, held, transactionsAlone }))
-    for (const line of saleInWords(titles[row as BenchRowName], measured)) io.out(line)
-  return 0
 }
+
+/** The terminals run from source, so each checkout starts its own. The second folder is that of release 0.11.0. */
+function terminalsOf(checkout: string): Promise<typeof import('./terminals')> {
+  const path = ['tools', 'lab']
+    .map(folder => join(checkout, 'electron', folder, 'bench', 'sale', 'terminals.ts'))
+    .find(candidate => existsSync(candidate))
+  if (!path) throw new CommandFailure(`${checkout} has no sales bench.`, 2)
+  return import(pathToFileURL(path).href)
+}
+
+const figuresOf = (ours: ThroughputFigures, raw: ThroughputFigures): Figure[] => [
+  {
+    what: 'order rate ÷ raw etcd',
+    seen: ours.ordersPerSecond / raw.ordersPerSecond,
+    unit: '',
+    moreIsBetter: true,
+  },
+  { what: 'order rate', seen: ours.ordersPerSecond, unit: '/s', moreIsBetter: true },
+  { what: 'order rate of raw etcd', seen: raw.ordersPerSecond, unit: '/s', moreIsBetter: true },
+  { what: 'time per order, p50', seen: ours.p50Ms, unit: 'ms' },
+  { what: 'time per order, p95', seen: ours.p95Ms, unit: 'ms' },
+  { what: 'the nodes’ CPU time per order ÷ raw etcd', seen: ours.nodesCpuMs / raw.nodesCpuMs, unit: '' },
+  { what: 'the nodes’ written bytes per order ÷ raw etcd', seen: ours.nodesBytes / raw.nodesBytes, unit: '' },
+]

@@ -1,27 +1,21 @@
 import { expect, it } from 'vitest'
 import { startCluster } from '../../testing/cluster'
-import { measureSale } from './rows'
 import { startTerminals } from './terminals'
 
 it.each(['at-once', 'held'] as const)(
   'the sales bench (%s) sells, and replays the same transactions',
   async way => {
     await using cluster = await startCluster({ nodes: 1 })
-    const pairs = await measureSale(cluster, {
-      way,
-      watching: true,
-      count: 2,
-      pairs: 1,
-      loadMs: 500,
-      warmUps: 1,
-    })
-    expect(pairs).toHaveLength(1)
-    for (const { ours, raw } of pairs)
-      for (const { ordersPerSecond, p50Ms, p95Ms } of [ours, raw]) {
-        expect(ordersPerSecond).toBeGreaterThan(0)
-        expect(p50Ms).toBeGreaterThan(0)
-        expect(p95Ms).toBeGreaterThanOrEqual(p50Ms)
-      }
+    await using terminals = await startTerminals(cluster, { way, watching: true, count: 2 })
+    for (const { ordersPerSecond, p50Ms, p95Ms } of [
+      await terminals.sell(500),
+      await terminals.repeat(500),
+    ]) {
+      expect(ordersPerSecond).toBeGreaterThan(0)
+      expect(p50Ms).toBeGreaterThan(0)
+      expect(p95Ms).toBeGreaterThanOrEqual(p50Ms)
+    }
+    await terminals.verify()
   },
 )
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace, slotPart } from '../../../data/keyspace'
-import { timesAgain } from '../again'
-import type { BareClient, PreparedTransaction } from '../bare-client'
+import { timesAgain } from './again'
+import type { BareClient, PreparedTransaction } from './bare-client'
 import { Stock } from './stock'
 
 /** A fake client that prepares nothing and only records the transactions' keys. */

@@ -1,6 +1,6 @@
 import type { Txn } from '../../../cluster/etcd/model'
-import { again, timesAgain } from '../again'
-import type { BareClient, PreparedTransaction } from '../bare-client'
+import { again, timesAgain } from './again'
+import type { BareClient, PreparedTransaction } from './bare-client'
 
 /** How many orders are kept for replay; each is used ten times. */
 const keptOrders = 100

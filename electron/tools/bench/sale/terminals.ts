@@ -4,11 +4,11 @@ import { keyspace } from '../../../data/keyspace'
 import type { TestCluster } from '../../testing/cluster'
 import { openArena, ticketsPerOrder } from '../arena'
 import { bundled } from '../bundled'
-import { percentile } from '../latencies'
 import { usedSeconds, writtenBytes } from '../process-costs'
-import { startTerminalProcesses } from '../terminal-processes'
+import { percentile } from '../statistics'
 import type { Load } from './closed-loop'
 import type { BenchSaleMode, BenchTerminalTasks } from './terminal-process'
+import { startTerminalProcesses } from './terminal-processes'
 
 /** The figures of one period of load. */
 export interface ThroughputFigures {
@@ -37,14 +37,15 @@ export interface TerminalsOptions {
   way: BenchSaleMode
   /** Whether each bare client has a watch, to match the watch that each terminal has. */
   watching: boolean
+  /** The venue to sell in. The default is an empty one. */
+  namespace?: string
 }
 
 /** The number of places per event. */
 const capacity = 8_000
 
 export async function startTerminals(cluster: TestCluster, options: TerminalsOptions): Promise<Terminals> {
-  const { count, way, watching } = options
-  const namespace = cluster.freshNamespace()
+  const { count, way, watching, namespace = cluster.freshNamespace() } = options
   const bareNamespace = cluster.freshNamespace()
   const venue: Connection = cluster.connection(namespace)
   const bareVenue: Connection = cluster.connection(bareNamespace)

@@ -3,8 +3,8 @@ import type { Txn } from '../../../cluster/etcd/model'
 import { quietLog } from '../../testing/log'
 import { startTerminal, type TestTerminal } from '../../testing/terminal'
 import { ticketTypeKey } from '../arena'
-import { type BareClient, type PreparedTransaction, startBareClient } from '../bare-client'
-import { type Recorded, recorded } from '../recorded'
+import { type BareClient, type PreparedTransaction, startBareClient } from './bare-client'
+import { type Recorded, recorded } from './recorded'
 import { Stock } from './stock'
 
 /** A terminal, paired with a bare client that sends the same transactions in a separate namespace. */

@@ -165,7 +165,7 @@ export async function createSelling(options: SellingOptions): Promise<SellingSer
       if (!unsettled) journal.writeAhead(orderId)
     },
     overdue,
-    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.noShows()) }),
+    overduePlaces: async ({ eventId }) => ({ places: placesAt(eventId, await overdue.noShows(eventId)) }),
     reserveOffer: offer => reserveOffer(options, offer),
     ...createRepricing({ ...options, baskets }),
     ...steps,

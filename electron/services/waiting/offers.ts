@@ -105,9 +105,7 @@ async function offerNext(parts: WaitingListDependencies, eventId: string): Promi
 /** An offer expires on time unless accepted. Other overdue reservations are kept until an entry or a sale needs their places. */
 async function releaseOverdue(parts: WaitingListDependencies, eventId: string): Promise<void> {
   const { replica, selling, terminalId } = parts
-  const overdue = (await selling.overdue.noShows()).filter(({ lines }) =>
-    lines.some(line => line.eventId === eventId),
-  )
+  const overdue = await selling.overdue.noShows(eventId)
   if (overdue.length === 0) return
   const { state } = replica
   const nowMs = parts.clock.now()

@@ -18,8 +18,11 @@ export type OverdueOrder = Order & { reservedUntil: string }
 export interface Overdue {
   /** The reservations that are overdue by every till's clock, earliest first. One with a deposit is never overdue. */
   list(): Promise<OverdueOrder[]>
-  /** The overdue reservations whose places can be resold, because none of their tickets has been admitted at a door. */
-  noShows(): Promise<OverdueOrder[]>
+  /**
+   * The overdue reservations whose places can be resold, because none of their tickets has been admitted at a door.
+   * @param eventId limits them to those with a ticket for this event
+   */
+  noShows(eventId?: string): Promise<OverdueOrder[]>
   /** Releases a reservation. @returns false if the reservation could no longer be released */
   release(by: Seller, order: OverdueOrder): Promise<boolean>
   /**
@@ -83,8 +86,10 @@ export function createOverdue(options: OverdueOptions): Overdue {
       .sort((a, b) => Date.parse(a.reservedUntil) - Date.parse(b.reservedUntil))
   }
 
-  const noShows = async (): Promise<OverdueOrder[]> => {
-    const overdue = await list()
+  const noShows = async (eventId?: string): Promise<OverdueOrder[]> => {
+    const overdue = (await list()).filter(
+      ({ lines }) => eventId === undefined || lines.some(line => line.eventId === eventId),
+    )
     const entries = await Promise.all(overdue.map(order => readEntries(options, order)))
     return overdue.filter((_, n) => entries[n]?.length === 0)
   }

@@ -7,17 +7,19 @@ import { type Account, owedAccounts } from '#shared/reports/accounts'
 import type { ClosedMonth } from '../../data/keyspace'
 import {
   bookedAs,
-  bookedEntries,
+  bookedHere,
   type EntryTime,
   extrasIn,
   rateOf,
+  type TicketEntry,
   takingsOf,
   wasPaid,
   withdrawnIn,
 } from './entries'
-import { goodsEntries, withoutGoods } from './goods'
+import type { ExpectedTables } from './figure-table'
+import { goodsEntries } from './goods'
 import { paidBackIn } from './money'
-import { addTo, type ReportedFigures } from './reported'
+import { type CheckedOrder, visitAll } from './orders'
 
 /*
  * The report check's independent accounts. The reports treat journal entries as transfers between accounts, whereas this
@@ -43,32 +45,71 @@ export interface VenueAccounts {
 type AccountPosting = [day: string, account: Account | OwnMethodId, minor: number, rate?: number]
 type AccountingDayResolver = (dated: EntryTime) => string
 
-/**
- * The balance for each account, day and rate, plus the liabilities. If `until` is given, returns only the liabilities at
- * the end of that day.
- */
-export function accountFigures(
-  orders: readonly Order[],
+/** Adds the balance for each account, day and rate, and the liabilities, both now and at the end of each day in `days`. */
+export async function addAccounts(
+  { allTime, days }: ExpectedTables,
+  orders: readonly CheckedOrder[],
   venue: VenueAccounts,
-  { currency, dayOf, until }: { currency: string; dayOf: AccountingDayResolver; until: string | undefined },
-): ReportedFigures {
-  const lines = [
-    ...orders.flatMap(order => [...moneyLines(order, dayOf), ...soldLines(order, venue, dayOf)]),
-    ...venueLines(venue, currency, dayOf),
-    ...countLines(orders, venue, currency, dayOf),
-  ]
-  const figures: ReportedFigures = new Map()
-  for (const account of owedAccounts) addTo(figures, 'owed', account, { amount: 0 })
-  for (const [day, account, amount, rate] of withClosed(lines, venue, currency)) {
-    for (const report of until ? [] : (['bookings', 'journal'] as const))
-      addTo(figures, report, [day, account, rate].join(' '), { amount })
-    if (owedAccounts.some(owed => owed === account) && day <= (until ?? day))
-      addTo(figures, 'owed', account, { amount: -amount })
+  { currency, dayOf }: { currency: string; dayOf: AccountingDayResolver },
+): Promise<void> {
+  const { lines, post } = createLedger()
+  const datesOf = performanceDates(venue, dayOf)
+  await visitAll(orders, ({ order, entries }) => {
+    for (const line of moneyLines(order, dayOf)) post(line)
+    if (wasPaid(order)) for (const line of soldLines(order, entries, datesOf, dayOf)) post(line)
+  })
+  for (const line of venueLines(venue, currency, dayOf)) post(line)
+  for (const line of countLines(orders, venue, currency, dayOf)) post(line)
+
+  const periods = [[undefined, allTime] as const, ...days]
+  const owe = (day: string, account: string, amount: number) => {
+    for (const [until = day, figures] of periods) if (day <= until) figures.add('owed', account, { amount })
   }
+  for (const account of owedAccounts) owe('', account, 0)
+  await visitAll(withClosed(lines, venue, currency), ([day, account, amount, rate]) => {
+    const row = [day, account, rate].join(' ')
+    for (const report of ['bookings', 'journal'] as const) allTime.add(report, row, { amount })
+    if (owedAccounts.some(owed => owed === account)) owe(day, account, -amount)
+  })
   for (const gift of venue.issuedGifts)
-    if (gift.isInBooks && gift.currency === currency && (!until || dayOf(gift) <= until))
-      addTo(figures, 'owed', 'giftsOwed', { amount: gift.amountMinor })
-  return figures
+    if (gift.isInBooks && gift.currency === currency) owe(dayOf(gift), 'giftsOwed', gift.amountMinor)
+}
+
+/** Sums postings into one line for each day, account and rate. */
+function createLedger() {
+  const lines: AccountPosting[] = []
+  const byDay = new Map<string, AccountPosting[]>()
+  function post(posting: AccountPosting): void {
+    const [day, account, minor, rate] = posting
+    const own = byDay.get(day) ?? []
+    const line = own.find(line => line[1] === account && line[3] === rate)
+    if (line) line[2] += minor
+    else {
+      lines.push(posting)
+      own.push(posting)
+      byDay.set(day, own)
+    }
+  }
+  return { lines, post }
+}
+
+/** The day of a ticket's performance, and the days that it had before, each with the day on which it was changed. */
+type PerformanceDates = (line: TicketLine) => { lastDate: string; dates: { date: string; until: string }[] }
+
+function performanceDates(
+  { starts, earlierStarts }: VenueAccounts,
+  dayOf: AccountingDayResolver,
+): PerformanceDates {
+  const known = new Map(
+    [...starts].map(([eventId, at]) => {
+      const eventKey = `event:${eventId}`
+      const dates = earlierStarts
+        .filter(({ key }) => key === eventKey)
+        .map(({ start, until }) => ({ date: dayOf({ at: start }), until: dayOf({ at: until }) }))
+      return [eventId, { lastDate: dayOf({ at }), dates }]
+    }),
+  )
+  return line => known.get(line.eventId) ?? { lastDate: dayOf({ at: line.eventStart }), dates: [] }
 }
 
 /** Closed months keep their stored lines. Any remaining difference for those months is posted to the first open day. */
@@ -144,19 +185,17 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
 /** Sales lines. A ticket is a liability at its sale price until it is returned or its performance takes place. */
 function* soldLines(
   order: Order,
-  { starts, earlierStarts }: VenueAccounts,
+  entries: readonly TicketEntry[],
+  datesOf: PerformanceDates,
   dayOf: AccountingDayResolver,
 ): Generator<AccountPosting> {
-  if (!wasPaid(order)) return
   const soldFor = new Map<TicketLine, number>()
-  for (const entry of bookedEntries(withoutGoods(order))) {
-    const { line, tickets, fee, ...dated } = entry
+  for (const entry of bookedHere(order, entries)) {
+    const { line, tickets, fee } = entry
     const rate = rateOf(order, line)
     if (tickets > 0) soldFor.set(line, takingsOf(entry))
-    const [day, lastDate] = [dayOf(dated), dayOf({ at: starts.get(line.eventId) ?? line.eventStart })]
-    const dates = earlierStarts
-      .filter(({ key }) => key === `event:${line.eventId}` && starts.has(line.eventId))
-      .map(({ start, until }) => ({ date: dayOf({ at: start }), until: dayOf({ at: until }) }))
+    const day = dayOf(entry)
+    const { lastDate, dates } = datesOf(line)
     if (!line.extras) yield [day, 'fees', -fee, rate]
     for (const one of extrasIn(entry, 'fee'))
       yield [day, one.account, -one.amountMinor, one.tax?.basisPoints ?? 0]
@@ -218,7 +257,7 @@ function* venueLines(
  * orders now show.
  */
 function* countLines(
-  orders: readonly Order[],
+  orders: readonly CheckedOrder[],
   venue: VenueAccounts,
   currency: string,
   dayOf: AccountingDayResolver,
@@ -232,7 +271,8 @@ function* countLines(
     add(from, -amountMinor)
     add(to, amountMinor)
   }
-  for (const { payments, refunds } of orders) {
+  for (const { order } of orders) {
+    const { payments, refunds } = order
     for (const { shift, method, status, amountMinor, roundingMinor = 0 } of payments)
       if (method === 'cash' && status === 'captured') add(shift, amountMinor + roundingMinor)
     for (const { shift, method, status, amountMinor, roundingMinor = 0 } of refunds)

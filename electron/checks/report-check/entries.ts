@@ -119,7 +119,7 @@ function bought(
   order: Order,
   lines: readonly TicketLine[],
   paidMinor: number,
-  booked: Booked,
+  { at, shift, seller, till }: Booked,
 ): TicketEntry[] {
   const feeMinor = total(order.fees.map(fee => fee.perTicketMinor ?? 0))
   const plainFeeOn = ({ priceMinor, charges }: TicketLine) =>
@@ -131,7 +131,10 @@ function bought(
   // An exchange made by an earlier release may leave an unexplained remainder, which is assigned to the first ticket.
   off[0] = (off[0] ?? 0) + offMinor - total(off)
   return lines.map((line, n) => ({
-    ...booked,
+    at,
+    shift,
+    seller,
+    till,
     line,
     tickets: 1,
     fee: line.extras ? amountOf(line.extras.filter(({ kind }) => kind === 'fee')) : plainFeeOn(line),
@@ -236,14 +239,11 @@ export function ticketEntries(order: Order): TicketEntry[] {
 }
 
 /** The entries booked in this system. The venue's previous system has already booked and taxed its own sales. */
-export const bookedEntries = (order: Order): TicketEntry[] =>
-  ticketEntries(order).filter(
-    ({ at }) =>
-      ![...order.payments, ...order.refunds].some(
-        paid => paid.method === 'before' && !paid.isDeposit && paid.at === at,
-      ),
-  )
+export function bookedHere({ payments, refunds }: Order, entries: readonly TicketEntry[]): TicketEntry[] {
+  const before = [...payments, ...refunds].filter(paid => paid.method === 'before' && !paid.isDeposit)
+  return entries.filter(({ at }) => !before.some(paid => paid.at === at))
+}
 
 /** Each performance in a season ticket is reported under the name of the package. */
 export const priceNameOf = ({ season, priceName }: TicketLine): string =>
-  [season?.name ?? [], priceName].flat().join(', ')
+  season ? `${season.name}, ${priceName}` : priceName

@@ -1,9 +1,9 @@
 import { windowSeller } from '#shared/audience/seller'
-import { remembering, type VenueMoment } from '#shared/base/business-day'
 import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import { shopSeller } from '#shared/shop/seller'
+import type { Calendar } from './calendar'
 import {
   addedTaxOf,
   type Booked,
@@ -15,27 +15,24 @@ import {
   type TicketEntry,
   takenBy,
   takingsOf,
-  ticketEntries,
   total,
   wasPaid,
   withdrawnIn,
 } from './entries'
+import type { ExpectedTables } from './figure-table'
 import { depositEntries, goodsEntries, withoutGoods } from './goods'
+import { type CheckedOrder, visitAll } from './orders'
 import { receivedEntries } from './received'
-import { addTo, type ReportedFigures } from './reported'
 
 type ColumnAmounts = Record<string, number>
 
 interface ExpectedFigures {
-  /** Adds amounts to a row. If `dated` is given, they are added only if it falls on the requested day. */
+  /** Adds amounts to a row. If `dated` is given, they also count towards its business day. */
   add(report: ReportName, row: string, amounts: ColumnAmounts, dated?: EntryTime): void
   /** Adds amounts to every report that groups whole orders. */
   book(order: Order, booked: Booked, amounts: ColumnAmounts): void
-  when(dated: EntryTime): VenueMoment
+  when: Calendar
 }
-
-const nameOfDay = remembering(day => new Date(day * 86_400_000).toISOString().slice(0, 10))
-export const dayName = ({ day }: VenueMoment): string => nameOfDay(day)
 
 /** The tax included in a gross amount. */
 export const includedTax = (grossMinor: number, basisPoints: number): number =>
@@ -70,91 +67,80 @@ function channelOf({ seller, terminalId }: Order): string {
   return seller === windowSeller ? 'kiosk' : seller.startsWith('api:') ? 'api' : 'counter'
 }
 
-/** The figures that the reports must show for these orders, which share a currency. Covers one day or all days. */
-export function figuresOf(
-  orders: readonly Order[],
-  momentOf: (at: number) => VenueMoment,
-  day?: string,
-): ReportedFigures {
-  const figures: ReportedFigures = new Map()
-  const when: ExpectedFigures['when'] = ({ at, shift }) => {
-    const moment = momentOf(Date.parse(at))
-    if (!shift) return moment
-    const midnight = new Date(shift.day)
-    return { ...moment, day: midnight.getTime() / 86_400_000, weekday: midnight.getUTCDay() || 7 }
-  }
+/** Adds the figures that the sales reports must show for these orders, which share a currency. */
+export async function addSales(
+  { allTime, days }: ExpectedTables,
+  orders: readonly CheckedOrder[],
+  when: Calendar,
+): Promise<void> {
   const add: ExpectedFigures['add'] = (report, row, amounts, dated) => {
-    if (!day || (dated && dayName(when(dated)) === day)) addTo(figures, report, row, amounts)
+    allTime.add(report, row, amounts)
+    if (dated) days.get(when(dated).day)?.add(report, row, amounts)
   }
-  const book: ExpectedFigures['book'] = (order, { seller, till, ...at }, amounts) => {
-    add('overview', '', amounts, at)
-    add('by-event-type', '', amounts, at)
-    for (const report of ['by-day', 'by-order'] as const) add(report, dayName(when(at)), amounts, at)
-    add('by-time', String(when(at).hour), amounts, at)
-    add('by-seller', seller, amounts, at)
-    add('by-terminal', till, amounts, at)
-    add('by-channel', channelOf(order), amounts, at)
-    add('orders', order.orderId, amounts, at)
-    add('corrections', 'Given back', { amount: amounts.refunds ?? 0 }, at)
-    add('corrections', 'Due back', { amount: amounts.due ?? 0 }, at)
+  const book: ExpectedFigures['book'] = (order, booked, amounts) => {
+    add('overview', '', amounts, booked)
+    add('by-event-type', '', amounts, booked)
+    for (const report of ['by-day', 'by-order'] as const) add(report, when(booked).day, amounts, booked)
+    add('by-time', String(when(booked).hour), amounts, booked)
+    add('by-seller', booked.seller, amounts, booked)
+    add('by-terminal', booked.till, amounts, booked)
+    add('by-channel', channelOf(order), amounts, booked)
+    add('orders', order.orderId, amounts, booked)
+    add('corrections', 'Given back', { amount: amounts.refunds ?? 0 }, booked)
+    add('corrections', 'Due back', { amount: amounts.due ?? 0 }, booked)
   }
   const books = { add, book, when }
   const paid = orders
-    .filter(wasPaid)
-    .map(withoutGoods)
-    .map(order => ({ order, entries: ticketEntries(order) }))
-  for (const { order, entries } of paid) {
+    .filter(({ order }) => wasPaid(order))
+    .map(({ order, entries }) => ({ order: withoutGoods(order), entries }))
+  await visitAll(paid, ({ order, entries }) => {
     bookTaken(order, books)
     bookGivenBack(order, books)
     for (const entry of entries) bookTicket(order, entry, books)
-  }
-  for (const order of orders) {
+  })
+  await visitAll(orders, ({ order }) => {
     add('overview', '', { reserved: order.status === 'reserved' ? withoutGoods(order).totalMinor : 0 })
     bookMoney(order, books)
     bookReceivable(order, books)
     for (const { row, amounts, at } of receivedEntries(order)) add('received', row, amounts, at)
     const goods = [...(wasPaid(order) ? goodsEntries(order) : []), ...depositEntries(order, wasPaid(order))]
-    for (const { what, pieces, net, ...booked } of goods) {
+    for (const booked of goods) {
+      const { what, pieces, net } = booked
       add('by-goods', what, { pieces, net }, booked)
       add('overview', '', { beside: net }, booked)
-      add('by-order', dayName(when(booked)), { beside: net }, booked)
+      add('by-order', when(booked).day, { beside: net }, booked)
       add('by-seller', booked.seller, { beside: net }, booked)
       add('by-channel', channelOf(order), { beside: net }, booked)
       add('by-terminal', booked.till, { beside: net }, booked)
     }
-  }
-  bookTax(paid, books)
-  return figures
+  })
+  await bookTax(paid, books)
 }
 
 function bookTicket(order: Order, entry: TicketEntry, { add, book, when }: ExpectedFigures): void {
-  const { line, tickets, kept, fee, ...booked } = entry
+  const { line, tickets, kept, fee } = entry
   const { eventId, ticketType } = line
   const oldPrice = line.oldPrice === asListed ? undefined : line.oldPrice
-  const priceType = [line.priceType, oldPrice ?? [], line.season?.packageId ?? []].flat().join('.')
-  book(order, booked, { tickets, net: kept })
+  const priceType = [line.priceType, oldPrice, line.season?.packageId]
+    .filter(part => part !== undefined)
+    .join('.')
+  book(order, entry, { tickets, net: kept })
   for (const report of ['by-event', 'with-comps'] as const)
-    add(report, eventId, { tickets, net: kept }, booked)
-  add('by-ticket-type', [eventId, ticketType, priceType].join(':'), { tickets, net: kept }, booked)
-  add('by-order', dayName(when(booked)), { fees: fee }, booked)
-  add('corrections', 'Fees, in what was kept', { amount: fee }, booked)
-  for (const report of ['statement', 'statement-dates', 'settlement'] as const)
-    add(report, eventId, {
-      tickets,
-      gross: kept,
-      fees: fee,
-      addedTax: addedTaxOf(entry),
-      net: takingsOf(entry),
-    })
+    add(report, eventId, { tickets, net: kept }, entry)
+  add('by-ticket-type', `${eventId}:${ticketType}:${priceType}`, { tickets, net: kept }, entry)
+  add('by-order', when(entry).day, { fees: fee }, entry)
+  add('corrections', 'Fees, in what was kept', { amount: fee }, entry)
+  const earned = { tickets, gross: kept, fees: fee, addedTax: addedTaxOf(entry), net: takingsOf(entry) }
+  for (const report of ['statement', 'statement-dates', 'settlement'] as const) add(report, eventId, earned)
   for (const report of ['occupancy', 'stock', 'seats'] as const) add(report, eventId, { sold: tickets })
 }
 
 /** The venue owes tax per receipt, whereas a promoter bears the tax on each event's tickets. */
-function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { add }: ExpectedFigures): void {
+async function bookTax(paid: readonly CheckedOrder[], { add }: ExpectedFigures): Promise<void> {
   const taxable = new Map<string, number>()
   // Releases up to 0.4.0 rounded per ticket, and their receipts must stay as printed.
   const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
-  for (const { order, entries } of paid) {
+  await visitAll(paid, ({ order, entries }) => {
     const included = grossByRate(order, entries).map(({ gross, rate }) => includedTax(gross, rate))
     if (isOneRule)
       add('corrections', 'Tax, in what was kept', {
@@ -164,7 +150,7 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
       const rate = `${entry.line.eventId} ${rateOf(order, entry.line)}`
       taxable.set(rate, (taxable.get(rate) ?? 0) + takingsOf(entry))
     }
-  }
+  })
   for (const [rate, minor] of taxable) {
     const [eventId = '', basisPoints] = rate.split(' ')
     const tax = includedTax(minor, Number(basisPoints))
@@ -175,24 +161,26 @@ function bookTax(paid: readonly { order: Order; entries: TicketEntry[] }[], { ad
 
 /** Books an order's payments and refunds. For an unpaid order, only deposits are included. */
 function bookMoney(order: Order, { add }: ExpectedFigures): void {
-  for (const { method, status, amountMinor, roundingMinor = 0, isDeposit, ...at } of order.payments) {
+  for (const payment of order.payments) {
+    const { method, status, amountMinor, roundingMinor = 0, isDeposit } = payment
     if (status !== 'captured' || !(isDeposit || wasPaid(order))) continue
     const [gross, refunds] = [Math.max(0, amountMinor), Math.min(0, amountMinor)]
     add(
       'by-method',
-      at.methodName ?? method,
+      payment.methodName ?? method,
       { payments: Math.sign(gross), gross, refunds, net: amountMinor },
-      at,
+      payment,
     )
-    add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, at)
+    add('by-method', 'rounding', { gross: roundingMinor, net: roundingMinor }, payment)
   }
-  for (const { method, status, amountMinor, roundingMinor = 0, ...at } of order.refunds) {
+  for (const refund of order.refunds) {
+    const { method, status, amountMinor, roundingMinor = 0 } = refund
     const due = status === 'due' ? amountMinor : 0
     for (const report of ['due-back', 'due-by-date'] as const) add(report, order.orderId, { due })
     add('due-by-production', '', { due })
     if (status === 'due') continue
-    add('by-method', at.methodName ?? method, { refunds: -amountMinor, net: -amountMinor }, at)
-    add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, at)
+    add('by-method', refund.methodName ?? method, { refunds: -amountMinor, net: -amountMinor }, refund)
+    add('by-method', 'rounding', { refunds: -roundingMinor, net: -roundingMinor }, refund)
   }
 }
 

@@ -7,6 +7,7 @@ const priceOf = (goods: readonly GoodsLine[]) =>
 /** The order without its goods, and without refunds of goods or deposits. */
 export function withoutGoods(order: Order): Order {
   const { goods = [] } = order
+  if (goods.length === 0 && order.refunds.length === 0) return order
   const others = order.refunds.filter(({ isDeposit }) => !isDeposit)
   const refunds = others.map((refund, n) => {
     const isOfStep = (operationId: string | undefined) => operationId === refund.operationId
@@ -53,7 +54,7 @@ export function goodsEntries(order: Order): GoodsEntry[] {
 
 /** The venue holds a deposit until it is refunded or its order is paid. */
 export function depositEntries(order: Order, isPaid: boolean): GoodsEntry[] {
-  const entry = (booked: Booked, net: number) => ({ ...booked, what: 'deposits', pieces: 0, net })
+  const entry = (booked: Booked, net: number) => ({ what: 'deposits', pieces: 0, net, ...booked })
   const taken = order.payments.filter(({ isDeposit, status }) => isDeposit && status === 'captured')
   const returned = order.refunds.filter(({ isDeposit }) => isDeposit)
   const usedMinor =

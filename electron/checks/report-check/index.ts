@@ -5,17 +5,12 @@ import type { Connection } from '../../cluster/etcd/model'
 import { keepOnly, type WarehouseSnapshot, withCopyNow } from '../../data/warehouse/read-now'
 import { summarySheets } from '../../data/warehouse/summary/workbook'
 import type { Log } from '../../platform/logging/log'
-import { accountFigures } from './accounts'
-import { audienceFigures } from './audience'
+import { calendarOf } from './calendar'
 import { type CashFigure, cashFigures } from './drawers'
-import type { EntryTime } from './entries'
-import { dayName, figuresOf } from './figures'
-import { withImportsAsSteps } from './imported'
-import { addTo, checks, type ReportedFigures, reported, type Scope } from './reported'
-import { statementFigures } from './statements'
-import { storedAt } from './stored'
-import { taxFigures } from './tax'
-import { yieldFigures } from './yield'
+import { eventsIn, expectedFigures } from './expected'
+import type { Figure, FigureTable } from './figure-table'
+import { checks, figuresIn, type ReportedRows, reported, type Scope } from './reported'
+import { type StoredVenue, storedAt } from './stored'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
 interface FigureComparison extends Scope {
@@ -58,71 +53,91 @@ export async function checkCopy(
   const stored = await storedAt(connection, copy.revision)
   const all = stored.orders
   const cash = cashFigures(stored)
-  const inScope = ({ currency }: Scope) => all.filter(order => order.currency === currency)
-  const days = [...new Set(all.map(order => dayName(copy.momentOf(Date.parse(order.startedAt)))))]
-    .sort()
-    .slice(-summaryDays)
-  const scopes = [...new Set(all.map(order => order.currency))].flatMap(currency => [
-    { currency },
-    ...days.map(day => ({ currency, day })),
-  ])
-  let compared: FigureComparison[] = []
-  for (const [done, scope] of scopes.entries()) {
-    onProgress?.(done, scopes.length)
-    compared = compared.concat(await compare(copy, stored, scope, inScope(scope)))
+  const when = calendarOf(copy.momentOf)
+  const days = [...new Set(all.map(order => when({ at: order.startedAt }).day))].sort().slice(-summaryDays)
+  const currencies = [...new Set(all.map(order => order.currency))]
+  let done = 0
+
+  /** Reads the reports while it calculates their figures. */
+  async function compare(venue: StoredVenue, currency: string, scopes: Omit<WantedScope, 'currency'>[]) {
+    const eventIds = eventsIn(venue.orders.filter(order => order.currency === currency))
+    const readAll = async () => {
+      const said: ReportedRows[][] = []
+      for (const scope of scopes) {
+        if (venue === stored) onProgress?.(done++, currencies.length * scopes.length)
+        said.push(await reported(copy.store, { ...scope, currency }, eventIds))
+      }
+      return said
+    }
+    const reading = readAll()
+    const calculating = expectedFigures(venue, {
+      currency,
+      when,
+      days: scopes.flatMap(({ day }) => day ?? []),
+    })
+    // The database must not be closed under a running query.
+    await Promise.allSettled([reading, calculating])
+    const [said, { allTime, days }] = [await reading, await calculating]
+    return scopes.map(({ day }, n) =>
+      compareScope(day ? { currency, day } : { currency }, said[n] ?? [], days.get(day ?? '') ?? allTime),
+    )
   }
 
-  const differences = compared.filter(isWrong).map((figure): Difference => ({ ...figure, orders: [] }))
-  for (const wrong of differences.slice(0, traced.differences)) {
+  const compared: Comparison[] = []
+  for (const currency of currencies)
+    compared.push(...(await compare(stored, currency, [{}, ...days.map(day => ({ day }))])))
+
+  const differences = compared
+    .flatMap(({ wrong }) => wrong)
+    .map(figure => ({ ...figure, orders: [] as string[] }))
+  for (const difference of differences.slice(0, traced.differences)) {
+    const { currency, report, row, column } = difference
     const isIt = (figure: FigureComparison) =>
-      figure.report === wrong.report && figure.row === wrong.row && figure.column === wrong.column
-    const causes = await causesAmong(inScope(wrong), traced.orders, async some => {
-      await keepOnly(copy, all, some)
-      return (await compare(copy, { ...stored, orders: some }, wrong, some)).filter(isIt).some(isWrong)
+      figure.report === report && figure.row === row && figure.column === column
+    const suspects = all.filter(order => order.currency === currency)
+    const causes = await causesAmong(suspects, traced.orders, async orders => {
+      await keepOnly(copy, all, orders)
+      return (await compare({ ...stored, orders }, currency, [difference])).some(({ wrong }) =>
+        wrong.some(isIt),
+      )
     })
-    wrong.orders = causes.map(order => order.number)
+    difference.orders = causes.map(order => order.number)
   }
-  const ofCash = cash.filter(isWrong).map((figure): Difference => ({ ...figure, orders: [] }))
+  const ofCash = cash
+    .filter(({ says, right }) => says !== right)
+    .map((figure): Difference => ({ ...figure, orders: [] }))
   return {
     orders: all.length,
-    figures: compared.length + cash.length,
+    figures: compared.reduce((sum, { figures }) => sum + figures, cash.length),
     differences: [...differences, ...ofCash],
   }
 }
 
-const isWrong = ({ says, right }: FigureComparison | CashFigure) => says !== right
+type WantedScope = Parameters<typeof reported>[1]
 
-async function compare(
-  { store, momentOf }: WarehouseSnapshot,
-  venue: Awaited<ReturnType<typeof storedAt>>,
-  scope: Scope | FigureComparison,
-  stored: readonly Order[],
-): Promise<FigureComparison[]> {
-  const orders = stored.flatMap(withImportsAsSteps)
-  const lines = orders.flatMap(({ lines, exchanges = [] }) => [
-    ...lines,
-    ...exchanges.flatMap(exchange => exchange.from),
-  ])
-  const said = await reported(store, scope, [...new Set(lines.map(line => line.eventId))])
-  const dayOf = ({ at, shift }: EntryTime) => shift?.day ?? dayName(momentOf(Date.parse(at)))
-  const right = new Map([
-    ...(scope.day ? [] : statementFigures(orders)),
-    ...withRuns(figuresOf(orders, momentOf, scope.day), venue.productionIds),
-    ...(scope.day ? [] : audienceFigures(venue.orders, venue, scope.currency)),
-    ...(scope.day ? [] : taxFigures(orders)),
-    ...(scope.day ? [] : yieldFigures(orders, venue.programme, { currency: scope.currency, dayOf })),
-    ...accountFigures(orders, venue, { currency: scope.currency, dayOf, until: scope.day }),
-  ])
-  const withoutRow = (name: string) => name.replace(/\t.*\t/, '\t')
-  const columns = new Set([...right.keys()].map(withoutRow))
-  return [...new Set([...right.keys(), ...said.keys()])].flatMap(name => {
-    const [report, row, column] = name.split('\t') as [ReportName, string, string]
-    const isCompared = checks[report]?.isPartial
-      ? said.has(name) && right.has(name)
-      : columns.has(withoutRow(name))
-    if (!isCompared || (scope.day && report !== 'owed' && !summarySheets.includes(report))) return []
-    return { ...scope, report, row, column, says: said.get(name) ?? 0, right: right.get(name) ?? 0 }
-  })
+/** How many figures were compared, and those that differ. */
+interface Comparison {
+  figures: number
+  wrong: FigureComparison[]
+}
+
+/** Compares each figure that either side has. A figure that one side lacks counts as zero, unless the report is partial. */
+function compareScope(scope: Scope, reports: readonly ReportedRows[], expected: FigureTable): Comparison {
+  const said = figuresIn(reports, expected)
+  const comparison: Comparison = { figures: 0, wrong: [] }
+  const compare = ({ report, row, column }: Figure, says: number | undefined, right: number | undefined) => {
+    if (checks[report]?.isPartial && (says === undefined || right === undefined)) return
+    if (scope.day && report !== 'owed' && !summarySheets.includes(report)) return
+    comparison.figures++
+    if ((says ?? 0) !== (right ?? 0))
+      comparison.wrong.push({ ...scope, report, row, column, says: says ?? 0, right: right ?? 0 })
+  }
+  for (const figure of expected.all)
+    compare(figure, said.get(figure.report, figure.row, figure.column), figure.amount)
+  for (const figure of said.all)
+    if (expected.get(figure.report, figure.row, figure.column) === undefined)
+      compare(figure, figure.amount, undefined)
+  return comparison
 }
 
 /** Bisects the orders to find individual orders that are enough to cause the difference. */
@@ -136,24 +151,4 @@ async function causesAmong(
   const half = orders.length >> 1
   const first = await causesAmong(orders.slice(0, half), most, showsIt)
   return [...first, ...(await causesAmong(orders.slice(half), most - first.length, showsIt))]
-}
-
-/**
- * Returns the report check's figures, plus each production's totals across its dates.
- * @param productionIds keyed by event; an event without a production id counts as its own production
- */
-function withRuns(
-  figures: ReportedFigures,
-  productionIds: ReadonlyMap<string, string | undefined>,
-): ReportedFigures {
-  const all = new Map(figures)
-  for (const [name, amount] of figures) {
-    const [report, row = '', column = ''] = name.split('\t')
-    const [eventId = ''] = row.split(':')
-    const production = productionIds.get(eventId) ?? eventId
-    if (report === 'by-event') addTo(all, 'by-production', production, { [column]: amount })
-    if (report === 'by-ticket-type')
-      addTo(all, 'tickets-by-production', `${production} ${row.slice(eventId.length)}`, { [column]: amount })
-  }
-  return all
 }

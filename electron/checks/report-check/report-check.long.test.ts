@@ -10,7 +10,7 @@ import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
 import { factsOf } from '../../data/warehouse/facts/order-facts'
 import { type WarehouseSnapshot, withCopyNow } from '../../data/warehouse/read-now'
-import { readReport } from '../../data/warehouse/reports/read'
+import { readForEveryEvent, readReport } from '../../data/warehouse/reports/read'
 import { tickets } from '../../data/warehouse/schema/tables'
 import { type Clock, systemClock } from '../../platform/clock'
 import { seededRandom } from '../../services/demo/venue/random'
@@ -33,12 +33,12 @@ import { smallVenue } from '../../tools/testing/venue'
 import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
 import { auditKeyspace } from '../audit/audit-keyspace'
 import { checkCopy, checkFigures } from '.'
-import { accountFigures } from './accounts'
+import { calendarOf } from './calendar'
 import { rateOf, ticketEntries, total } from './entries'
+import { eventsIn, expectedFigures } from './expected'
 import { includedTax } from './figures'
 import { goodsEntries, withoutGoods } from './goods'
 import { storedAt } from './stored'
-import { taxFigures } from './tax'
 
 const { adultMinor } = smallVenue.hall
 const dayMs = 86_400_000
@@ -167,18 +167,19 @@ function taxLines(order: Order): number[] {
 }
 
 /** Checks the totals in the Xero and QuickBooks files: every journal, each account excluding tax, and the tax. */
-const expectFilesRight = async (keys: Connection, { store, revision }: WarehouseSnapshot) => {
+const expectFilesRight = async (keys: Connection, { store, revision, momentOf }: WarehouseSnapshot) => {
   const stored = await storedAt(keys, revision)
   const titles = Object.fromEntries(accountNames.map(name => [name, name]))
   const chart = { numbers: accountsOf(titles), titles, noTaxName: '' }
   const taxed = ['ticketsOwed', 'tickets', 'fees', 'articles']
   for (const currency of ['EUR', 'CHF']) {
-    const orders = stored.orders.filter(order => order.currency === currency)
-    const figures = [
-      ...accountFigures(orders, stored, { currency, dayOf: ({ at }) => at, until: undefined }),
-      ...taxFigures(orders),
-    ]
-    const right = (name: RegExp) => total(figures.flatMap(([key, minor]) => (name.test(key) ? minor : [])))
+    const { allTime } = await expectedFigures(stored, { currency, days: [], when: calendarOf(momentOf) })
+    const right = (name: RegExp) =>
+      total(
+        allTime.all.map(({ report, row, column, amount }) =>
+          name.test([report, row, column].join('\t')) ? amount : 0,
+        ),
+      )
     const rows = await readReport(store, 'journal', { from: '1970-01-01', until: '9999-12-31', currency })
     for (const layout of ['xero', 'quickbooks'] as const) {
       const lines = bookFiles(layout, rows, { chart, currency, books: catalogues.en })
@@ -198,9 +199,19 @@ const expectFilesRight = async (keys: Connection, { store, revision }: Warehouse
       for (const name of accountNames.filter(accountName => ![...taxed, 'tax'].includes(accountName)))
         expect(sumOf(name), name).toBe(right(new RegExp(`^journal\t\\S+ ${name} `)))
       expect(sumOf('ticketsOwed')).toBe(0)
-      expect(sumOf('tax') + right(/\ttax$/)).toBe(0)
-      expect(total(taxed.map(sumOf)) + right(/\tnet$/)).toBe(0)
+      expect(sumOf('tax') + right(/^(added-)?tax\t.*\ttax$/)).toBe(0)
+      expect(total(taxed.map(sumOf)) + right(/^tax\t.*\tnet$/)).toBe(0)
     }
+  }
+}
+
+/** The check reads the reports on a single event for all events at once, whereas a page reads them one by one. */
+async function expectSameForEachEvent({ store }: WarehouseSnapshot, orders: readonly Order[]) {
+  const filter = { from: '1970-01-01', until: '9999-12-31', currency: 'EUR' }
+  for (const name of ['seats', 'settlement'] as const) {
+    const byEvent = await readForEveryEvent(store, name, filter)
+    for (const eventId of eventsIn(orders))
+      expect(byEvent.get(eventId) ?? []).toEqual(await readReport(store, name, { ...filter, eventId }))
   }
 }
 
@@ -212,6 +223,7 @@ it.each(seeds(20))(
     expect((await auditKeyspace(keys)).violations).toEqual([])
     const { differences, figures } = await withCopyNow(keys, quietLog, async copy => {
       await expectFilesRight(keys, copy)
+      await expectSameForEachEvent(copy, orders)
       return checkCopy(keys, copy)
     })
     expect(differences).toEqual([])

@@ -1,11 +1,10 @@
-import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
+import type { ReportQuestion } from '#shared/reports/contract'
 import { columnsOf, type ReportName } from '#shared/reports/reports'
-import { readReports } from '../../data/warehouse/reports/read'
+import type { ReportValue } from '#shared/reports/value'
+import { type EventReportName, readForEveryEvent, readReports } from '../../data/warehouse/reports/read'
 import type { Store } from '../../data/warehouse/store'
 import { readDay } from '../../data/warehouse/summary/workbook'
-
-/** Figures keyed by a tab-separated string of report, row and column. */
-export type ReportedFigures = Map<string, number>
+import { FigureTable } from './figure-table'
 
 /** Selects the reports for one currency. `day` selects that day's summary and the liabilities at the end of the day. */
 export interface Scope {
@@ -16,7 +15,7 @@ export interface Scope {
 interface ReportCheckSpec {
   /** The columns that identify a row. Rows with the same values are summed. */
   by?: string[]
-  /** The report is read once per event, and its rows are keyed by event. */
+  /** The report is on a single event, so its rows are keyed by event. */
   isOfEvent?: true
   /** Compare only the rows that both sides have, because the report lists only the latest orders or upcoming events. */
   isPartial?: true
@@ -95,50 +94,53 @@ export const checks: Record<ReportName, ReportCheckSpec | null> = {
 }
 const checkedNames = (Object.keys(checks) as ReportName[]).filter(name => checks[name])
 
-/** The figures shown by the reports. Pass `report` to read only one report. */
+/** A report's rows. `eventId` is set for a report on a single event. */
+export interface ReportedRows {
+  name: ReportName
+  rows: readonly ReportValue[][]
+  eventId?: string
+}
+
+/** Reads the reports of a scope. Pass `report` to read only one report. */
 export async function reported(
   store: Store,
   { currency, day, report }: Scope & { report?: ReportName },
-  eventIds: string[],
-): Promise<ReportedFigures> {
+  eventIds: readonly string[],
+): Promise<ReportedRows[]> {
   const read = (questions: readonly ReportQuestion[]) => readReports(store, questions, Date.now())
   if (day) {
     const summary = (await readDay(read, day)).filter(page => page.currency === currency)
     const owed = await read([{ names: ['owed'], filter: { from: day, until: day, currency } }])
-    return figuresIn([...summary, ...owed])
+    return [...summary, ...owed].flatMap(page => page.reports)
   }
   const filter = { from: '1970-01-01', until: '9999-12-31', currency }
   const names = report ? [report] : checkedNames
-  const ofEvent = names.filter(name => checks[name]?.isOfEvent)
-  const pages = await read([
-    ...eventIds.map(eventId => ({ names: ofEvent, filter: { ...filter, eventId } })),
-    { names: names.filter(name => !ofEvent.includes(name)), filter },
-  ])
-  return figuresIn(pages, eventIds)
+  const ofEvents: [ReportName, Map<string, ReportValue[][]>][] = []
+  for (const name of names.filter(isOfEvent))
+    ofEvents.push([name, await readForEveryEvent(store, name, filter)])
+  const pages = await read([{ names: names.filter(name => !isOfEvent(name)), filter }])
+  return [
+    ...eventIds.flatMap(eventId =>
+      ofEvents.map(([name, rows]) => ({ name, eventId, rows: rows.get(eventId) ?? [] })),
+    ),
+    ...pages.flatMap(page => page.reports),
+  ]
 }
 
-function figuresIn(pages: readonly ReportPage[], eventIds: string[] = []): ReportedFigures {
-  const figures: ReportedFigures = new Map()
-  for (const [n, { reports }] of pages.entries())
-    for (const { name, rows } of reports) {
-      const columns = columnsOf(name)
-      const naming = columns.filter(({ key }) => checks[name]?.by?.includes(key))
-      for (const row of rows) {
-        const amounts = Object.fromEntries(columns.map(({ key, at }) => [key, Number(row[at])]))
-        addTo(figures, name, eventIds[n] ?? naming.map(({ at }) => row[at]).join(' '), amounts)
-      }
+const isOfEvent = (name: ReportName): name is EventReportName => checks[name]?.isOfEvent === true
+
+/** The figures that the reports show in the columns that `expected` has. */
+export function figuresIn(reports: readonly ReportedRows[], expected: FigureTable): FigureTable {
+  const figures = new FigureTable()
+  for (const { name, rows, eventId } of reports) {
+    const columns = columnsOf(name)
+    const naming = columns.filter(({ key }) => checks[name]?.by?.includes(key))
+    const compared = columns.filter(({ key }) => expected.hasColumn(name, key))
+    for (const row of rows) {
+      const amounts: Record<string, number> = {}
+      for (const { key, at } of compared) amounts[key] = Number(row[at])
+      figures.add(name, eventId ?? naming.map(({ at }) => row[at]).join(' '), amounts)
     }
-  return figures
-}
-
-export function addTo(
-  figures: ReportedFigures,
-  report: ReportName,
-  row: string,
-  amounts: Record<string, number>,
-): void {
-  for (const [column, amount] of Object.entries(amounts)) {
-    const name = [report, row, column].join('\t')
-    figures.set(name, (figures.get(name) ?? 0) + amount)
   }
+  return figures
 }

@@ -1,18 +1,16 @@
-import type { Order } from '#shared/orders/order'
-import { priceNameOf, takingsOf, ticketEntries, total, wasPaid } from './entries'
-import { withoutGoods } from './goods'
-import { addTo, type ReportedFigures } from './reported'
+import { priceNameOf, takingsOf, total } from './entries'
+import type { FigureTable } from './figure-table'
+import { type CheckedOrder, visitAll } from './orders'
 
-/** The figures that promoters' statements must show for these orders: sales at each list price, and card payments. */
-export function statementFigures(orders: readonly Order[]): ReportedFigures {
-  const figures: ReportedFigures = new Map()
-  for (const order of orders.filter(wasPaid)) {
+/** Adds the figures that promoters' statements must show for these orders: sales at each list price, and card payments. */
+export function addStatements(figures: FigureTable, orders: readonly CheckedOrder[]): Promise<void> {
+  return visitAll(orders, ({ order, entries }) => {
     const byEvent = new Map<string, number>()
-    for (const entry of ticketEntries(withoutGoods(order))) {
+    for (const entry of entries) {
       const { line, tickets } = entry
       const { eventId, priceMinor, repriced } = line
       const isComp = priceMinor === 0 && (repriced || line.isComp || line.priceType === 'comp')
-      addTo(figures, 'statement-sales', `${priceNameOf(line)} ${repriced?.listedMinor ?? priceMinor}`, {
+      figures.add('statement-sales', `${priceNameOf(line)} ${repriced?.listedMinor ?? priceMinor}`, {
         sold: isComp ? 0 : tickets,
         comps: isComp ? tickets : 0,
         takings: takingsOf(entry),
@@ -31,9 +29,8 @@ export function statementFigures(orders: readonly Order[]): ReportedFigures {
       total(paid.map(payment => (payment.method === 'card' ? payment.amountMinor : 0))),
     )
     for (const [eventId, takings] of byEvent)
-      addTo(figures, 'statement-cards', eventId, {
+      figures.add('statement-cards', eventId, {
         card: byCard > 0 ? Math.round((takings * byCard) / all) : 0,
       })
-  }
-  return figures
+  })
 }

@@ -8,21 +8,26 @@ interface RecordDecoder<Value> {
   decode(text: string): Decoded<Value>
 }
 
+/** Audit records without this text are not decoded. */
+const usedActions = /"(gift-|event-edited)/
+
+export type StoredVenue = Awaited<ReturnType<typeof storedAt>>
+
 /** The report check's input, read at one revision. Unreadable values are skipped, because the audit reports them. */
 export async function storedAt(connection: Connection, revision: number) {
-  async function read<Value>(kind: RecordDecoder<Value>, having = ''): Promise<Value[]> {
+  async function read<Value>(kind: RecordDecoder<Value>, having?: RegExp): Promise<Value[]> {
     const values: Value[] = []
     for await (const { kvs } of connection.pages(kind.prefix(), { revision }))
-      for (const { value } of kvs.filter(kv => kv.value.includes(having))) {
+      for (const { value } of having ? kvs.filter(kv => having.test(kv.value)) : kvs) {
         const decoded = kind.decode(value)
         if (decoded.ok) values.push(decoded.value)
       }
     return values
   }
   const performances = await read(keyspace.event)
-  const actions = async (prefix: string) => [
-    ...(await read(keyspace.audit, `"${prefix}`)),
-    ...(await read(keyspace.recovered, `"${prefix}`)).flatMap(({ deed }) => deed ?? []),
+  const actions = [
+    ...(await read(keyspace.audit, usedActions)),
+    ...(await read(keyspace.recovered, usedActions)).flatMap(({ deed }) => deed ?? []),
   ]
   return {
     performances,
@@ -42,9 +47,9 @@ export async function storedAt(connection: Connection, revision: number) {
       ticketTypes: await read(keyspace.ticketType),
       unusable: await unusableAt(connection, revision),
     },
-    issuedGifts: (await actions('gift-')).flatMap(issuedGift),
-    earlierStarts: (await actions('event-edited'))
-      .sort((one, other) => one.at.localeCompare(other.at))
+    issuedGifts: actions.flatMap(issuedGift),
+    earlierStarts: actions
+      .toSorted((one, other) => one.at.localeCompare(other.at))
       .flatMap(action => {
         const start = detailOf(action, 'event-edited')?.start?.from
         return typeof start === 'string' ? { key: action.subject, start, until: action.at } : []

@@ -1,23 +1,22 @@
 import type { TaxExtra } from '#shared/orders/extras'
-import type { Order } from '#shared/orders/order'
-import { bookedEntries, extrasIn, takingsOf, wasPaid } from './entries'
+import { bookedHere, extrasIn, takingsOf, wasPaid } from './entries'
+import type { FigureTable } from './figure-table'
 import { grossByRate, includedTax } from './figures'
-import { goodsEntries, withoutGoods } from './goods'
-import { addTo, type ReportedFigures } from './reported'
+import { goodsEntries } from './goods'
+import { type CheckedOrder, visitAll } from './orders'
 
-/** The all-time included tax for each rate, and each added tax with the sales that it was charged or waived on. */
-export function taxFigures(orders: readonly Order[]): ReportedFigures {
-  const figures: ReportedFigures = new Map()
-  const paid = orders.filter(wasPaid)
+/** Adds the all-time included tax for each rate, and each added tax with the sales that it was charged or waived on. */
+export function addTaxes(figures: FigureTable, orders: readonly CheckedOrder[]): Promise<void> {
+  const paid = orders.filter(({ order }) => wasPaid(order))
   // Releases up to 0.4.0 rounded per ticket.
-  const isOneRule = paid.every(order => order.taxes.every(tax => tax.isOfTotal))
+  const isOneRule = paid.every(({ order }) => order.taxes.every(tax => tax.isOfTotal))
   const addShare = ({ name, rate, isWaived }: TaxExtra, tax: number, base: number) =>
-    addTo(figures, 'added-tax', `${name} ${rate / 10_000}%`, { tax, [isWaived ? 'exempt' : 'taxable']: base })
-  for (const order of paid) {
-    const entries = bookedEntries(withoutGoods(order))
+    figures.add('added-tax', `${name} ${rate / 10_000}%`, { tax, [isWaived ? 'exempt' : 'taxable']: base })
+  return visitAll(paid, ({ order, entries: all }) => {
+    const entries = bookedHere(order, all)
     for (const { rate, gross } of grossByRate(order, entries)) {
       const tax = includedTax(gross, rate)
-      addTo(figures, 'tax', String(rate), { gross, ...(isOneRule && { tax, net: gross - tax }) })
+      figures.add('tax', String(rate), { gross, ...(isOneRule && { tax, net: gross - tax }) })
     }
     for (const entry of entries)
       for (const share of extrasIn(entry, 'tax')) {
@@ -28,6 +27,5 @@ export function taxFigures(orders: readonly Order[]): ReportedFigures {
       for (const share of line?.extras ?? [])
         if (share.kind === 'tax')
           addShare(share, pieces * share.amountMinor, pieces * (line?.priceMinor ?? 0))
-  }
-  return figures
+  })
 }

@@ -1,65 +1,72 @@
-import type { Order } from '#shared/orders/order'
-import { type EntryTime, priceNameOf, takingsOf, ticketEntries, wasPaid } from './entries'
-import { withoutGoods } from './goods'
+import type { Calendar } from './calendar'
+import { priceNameOf, type TicketEntry, takingsOf } from './entries'
+import type { FigureTable } from './figure-table'
+import { type CheckedOrder, visitAll } from './orders'
 import { placesOf, type StoredProgramme } from './places'
-import { addTo, type ReportedFigures } from './reported'
 
-/** The all-production totals that the production reports must show for these orders, which share a currency. */
-export function yieldFigures(
-  orders: readonly Order[],
+/** Adds the all-production totals that the production reports must show for these orders, which share a currency. */
+export async function addYield(
+  figures: FigureTable,
+  orders: readonly CheckedOrder[],
   programme: StoredProgramme,
-  { currency, dayOf }: { currency: string; dayOf(dated: EntryTime): string },
-): ReportedFigures {
-  const figures: ReportedFigures = new Map()
+  { currency, when }: { currency: string; when: Calendar },
+): Promise<void> {
+  const placesIn = placesOf(programme)
   const dates = new Map(
     programme.events
       .filter(event => event.currency === currency)
       .map(event => {
-        const weekday = String(new Date(dayOf({ at: event.start })).getUTCDay() || 7)
+        const weekday = String(new Date(when({ at: event.start }).day).getUTCDay() || 7)
         const add = (zone: string, amounts: Record<string, number>) => {
-          addTo(figures, 'run-dates', event.eventId, amounts)
-          addTo(figures, 'run-weekdays', weekday, amounts)
-          addTo(figures, 'run-zones', zone, amounts)
+          figures.add('run-dates', event.eventId, amounts)
+          figures.add('run-weekdays', weekday, amounts)
+          figures.add('run-zones', zone, amounts)
         }
-        return [event.eventId, { event, add, ...placesOf(event, programme) }]
+        return [event.eventId, { event, add, ...placesIn(event) }]
       }),
   )
   for (const { event, add, offered } of dates.values())
     if (event.status !== 'cancelled' && event.status !== 'draft')
-      for (const { zone, capacity, topMinor } of offered)
+      for (const [{ zone, topMinor }, capacity] of offered)
         add(zone, { capacity, potential: capacity * topMinor })
 
-  const entries = orders
-    .filter(wasPaid)
-    .flatMap(order => ticketEntries(withoutGoods(order)))
-    .map(entry => ({ ...entry, day: dayOf(entry), sales: takingsOf(entry) }))
-    .sort((one, other) => one.day.localeCompare(other.day))
-  const soFar = new Map<string, number>()
-  for (const { line, tickets, sales, day } of entries) {
-    const date = dates.get(line.eventId)
-    if (!date) continue
-    const amounts = { sold: tickets, comps: line.priceMinor === 0 ? tickets : 0, sales }
-    date.add(date.zoneOf(line), amounts)
-    addTo(figures, 'run-prices', priceNameOf(line), amounts)
-    const production = date.event.productionId ?? line.eventId
-    for (const column of ['sold', 'sales'] as const) {
-      const total = (soFar.get(`${production} ${column}`) ?? 0) + amounts[column]
-      soFar.set(`${production} ${column}`, total)
-      figures.set(`run-pace\t${production} ${day}\t${column}`, total)
+  const byDay = new Map<string, TicketEntry[]>()
+  await visitAll(orders, ({ entries }) => {
+    for (const entry of entries) {
+      const { day } = when(entry)
+      const own = byDay.get(day) ?? []
+      byDay.set(day, own)
+      own.push(entry)
     }
+  })
+  const soFar = new Map<string, { sold: number; sales: number }>()
+  for (const day of [...byDay.keys()].sort()) {
+    const begun = new Set<string>()
+    await visitAll(byDay.get(day) ?? [], entry => {
+      const { line, tickets: sold } = entry
+      const date = dates.get(line.eventId)
+      if (!date) return
+      const sales = takingsOf(entry)
+      const amounts = { sold, comps: line.priceMinor === 0 ? sold : 0, sales }
+      date.add(date.zoneOf(line), amounts)
+      figures.add('run-prices', priceNameOf(line), amounts)
+      const production = date.event.productionId ?? line.eventId
+      const before = soFar.get(production) ?? { sold: 0, sales: 0 }
+      const total = { sold: before.sold + sold, sales: before.sales + sales }
+      soFar.set(production, total)
+      // Each day's row shows the running total.
+      figures.add('run-pace', `${production} ${day}`, begun.has(production) ? { sold, sales } : total)
+      begun.add(production)
+    })
   }
-  return new Map([...figures, ...averagesOf(figures)])
+  addAverages(figures)
 }
 
-/** The average price, excluding complimentary tickets, for each row that has a column for them. */
-function averagesOf(figures: ReportedFigures): [string, number][] {
-  return [...figures.keys()]
-    .filter(name => name.endsWith('\tcomps'))
-    .map(name => {
-      const beside = (column: string) => name.replace(/comps$/, column)
-      const [sold = 0, comps = 0, sales = 0] = ['sold', 'comps', 'sales'].map(column =>
-        figures.get(beside(column)),
-      )
-      return [beside('average'), sold === comps ? 0 : Math.round(sales / (sold - comps))]
-    })
+/** Adds the average price, excluding complimentary tickets, to each production report's row that has a column for them. */
+function addAverages(figures: FigureTable): void {
+  const found = figures.all.filter(({ report, column }) => column === 'comps' && report.startsWith('run-'))
+  for (const { report, row, amount: comps } of found) {
+    const [sold = 0, sales = 0] = ['sold', 'sales'].map(column => figures.get(report, row, column))
+    figures.add(report, row, { average: sold === comps ? 0 : Math.round(sales / (sold - comps)) })
+  }
 }

@@ -1,6 +1,7 @@
 import { saleRanges } from '#shared/events/sale-ranges'
 import type { ReportFilter } from '#shared/reports/contract'
 import type { BlockWhy } from '#shared/selling/block'
+import { type EventScope, oneEvent } from './event-scope'
 import { inStretch, unpricedOf } from './run-places'
 
 /** The label of each kind of block in the reports. */
@@ -40,16 +41,17 @@ const rangeOfDays = `CASE ${saleRanges
   .join(' ')} END`
 
 /**
- * The currently sold places of `$eventId`, each with its latest sale. A returned place counts as unsold. `range` is the
+ * The currently sold places of the events, each with its latest sale. A returned place counts as unsold. `range` is the
  * index of a range in shared/events/sale-ranges.
  */
-const soldPlaces = `
+const soldPlaces = ({ isChosen }: EventScope) => `
   last_sales AS (
-    SELECT area_id, slot, max(happened_at) FILTER (quantity > 0) AS sold_at,
-      max_by(paid_minor, happened_at) FILTER (quantity > 0) AS paid_minor,
-      greatest(0, (SELECT day FROM events WHERE event_id = $eventId) - max(day) FILTER (quantity > 0)) AS days
-    FROM tickets WHERE event_id = $eventId GROUP BY area_id, slot HAVING sum(quantity) > 0),
-  sold_places AS (SELECT *, ${rangeOfDays} AS range FROM last_sales)`
+    SELECT event_id, area_id, slot, max(happened_at) FILTER (quantity > 0) AS sold_at,
+      max_by(paid_minor, happened_at) FILTER (quantity > 0) AS paid_minor, max(day) FILTER (quantity > 0) AS sold_on
+    FROM tickets WHERE ${isChosen} GROUP BY event_id, area_id, slot HAVING sum(quantity) > 0),
+  sold_places AS (
+    SELECT last_sales.*, greatest(0, day - sold_on) AS days, ${rangeOfDays} AS range
+    FROM last_sales LEFT JOIN events USING (event_id))`
 
 /** `lost` counts the extra places that an area loses to wheelchair spaces. A space counts as one place but can use two seats. */
 const lostToWheelchairs = `
@@ -132,6 +134,19 @@ const placesOfTicket: OccupancyQueryParts = {
 const byRange = saleRanges.map((_, range) => `count(*) FILTER (range = ${range}) AS range_${range}`)
 const ofRange = saleRanges.map((_, range) => `coalesce(range_${range}, 0)`)
 
+export const seatsQuery = (scope: EventScope) => `
+    , ${soldPlaces(scope)}, ${unavailablePlaces('chosen_events')},
+      in_area AS (SELECT event_id, area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY ALL),
+      kept AS (SELECT event_id, area_id, count(*) AS reserved FROM reservations WHERE ${scope.isChosen} GROUP BY ALL),
+      held AS (SELECT event_id, area_id, count(*) AS held FROM held_places WHERE ${scope.isChosen} GROUP BY ALL),
+      access AS (SELECT event_id, area_id, count(*) AS access FROM access_left GROUP BY ALL)
+    SELECT area_id, name, capacity, coalesce(sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
+      coalesce(held, 0), ${left}, ${availability} ${scope.eventColumn('event_id')}
+    FROM usable_areas LEFT JOIN in_area USING (event_id, area_id) LEFT JOIN kept USING (event_id, area_id)
+      LEFT JOIN held USING (event_id, area_id) LEFT JOIN lost_places USING (event_id, area_id)
+      LEFT JOIN unpriced_places USING (event_id, area_id) LEFT JOIN access USING (event_id, area_id)
+    WHERE ${scope.isChosen} ORDER BY name, area_id`
+
 /** Queries for the reports on individual places and on areas of the auditorium; see queries.ts. */
 export const occupancyQueries = {
   occupancy: `
@@ -147,20 +162,9 @@ export const occupancyQueries = {
       LEFT JOIN reserved USING (event_id) LEFT JOIN lost_in_all USING (event_id) LEFT JOIN unpriced_in_all USING (event_id)
       LEFT JOIN access USING (event_id)
     ORDER BY starts_at, name, event_id`,
-  seats: `
-    , ${soldPlaces}, ${unavailablePlaces('chosen_events')},
-      in_area AS (SELECT area_id, count(*) AS sold, ${byRange.join(', ')} FROM sold_places GROUP BY area_id),
-      kept AS (SELECT area_id, count(*) AS reserved FROM reservations WHERE event_id = $eventId GROUP BY area_id),
-      held AS (SELECT area_id, count(*) AS held FROM held_places WHERE event_id = $eventId GROUP BY area_id),
-      access AS (SELECT event_id, area_id, count(*) AS access FROM access_left GROUP BY ALL)
-    SELECT area_id, name, capacity, coalesce(sold, 0), ${ofRange.join(', ')}, coalesce(reserved, 0),
-      coalesce(held, 0), ${left}, ${availability}
-    FROM usable_areas LEFT JOIN in_area USING (area_id) LEFT JOIN kept USING (area_id) LEFT JOIN held USING (area_id)
-      LEFT JOIN lost_places USING (event_id, area_id) LEFT JOIN unpriced_places USING (event_id, area_id)
-      LEFT JOIN access USING (event_id, area_id)
-    WHERE event_id = $eventId ORDER BY name, area_id`,
+  seats: seatsQuery(oneEvent),
   'seats-packed': `
-    , ${soldPlaces}
+    , ${soldPlaces(oneEvent)}
     SELECT area_id, 'sold', json_group_array(slot), json_group_array(range), json_group_array(epoch(sold_at)::BIGINT),
       json_group_array(paid_minor)
     FROM sold_places GROUP BY area_id

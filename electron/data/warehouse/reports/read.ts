@@ -9,7 +9,10 @@ import type { Store } from '../store'
 import type { VenueCalendar } from '../venue-days'
 import { sharedRows } from './audience-queries'
 import { giftsOwed } from './book-queries'
+import { everyEvent } from './event-scope'
+import { seatsQuery } from './occupancy-queries'
 import { chosen, queries } from './queries'
+import { settlementQuery } from './statement-queries'
 
 /**
  * Runs all the queries for one page at the store's current revision.
@@ -105,6 +108,31 @@ export async function readReport(
 ): Promise<ReportValue[][]> {
   const [page] = await readReports(store, [{ names: [name], filter }], Date.now())
   return page?.reports[0]?.rows ?? []
+}
+
+const eventQueries = { seats: seatsQuery, settlement: settlementQuery }
+export type EventReportName = keyof typeof eventQueries
+
+/**
+ * The rows that a report on a single event has for each event, keyed by event id. One query for all events costs no more
+ * than a few for one event each, because most of their time goes into planning.
+ */
+export function readForEveryEvent(
+  store: Store,
+  name: EventReportName,
+  filter: { from: string; until: string; currency: string },
+): Promise<Map<string, ReportValue[][]>> {
+  return store.read(async reader => {
+    const sql = `${chosen(filter, true)} ${eventQueries[name](everyEvent)}`
+    const byEvent = new Map<string, ReportValue[][]>()
+    for (const row of rowsOf(name, await run(reader, sql, filter))) {
+      const eventId = String(row.pop())
+      const rows = byEvent.get(eventId) ?? []
+      byEvent.set(eventId, rows)
+      rows.push(row)
+    }
+    return byEvent
+  })
 }
 
 async function run(reader: DuckDBConnection, sql: string, parameters: Parameters): Promise<unknown[][]> {

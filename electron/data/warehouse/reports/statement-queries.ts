@@ -1,3 +1,4 @@
+import { type EventScope, oneEvent } from './event-scope'
 import { heldForInWords } from './occupancy-queries'
 import { typeNames } from './type-names'
 
@@ -19,14 +20,17 @@ const settled = `
 /** The takings from a row of `tickets`, excluding its fees and added tax. */
 const takings = 'paid_minor + due_minor - fee_minor - added_tax_minor'
 
-/** Queries for what events have earned their promoters; see queries.ts. */
-export const statementQueries = {
-  settlement: `${settled}
+export const settlementQuery = ({ isChosen, eventColumn }: EventScope) => `${settled}
     SELECT coalesce(any_value(name), split_part(price_key, ':', 2)), any_value(price), sum(tickets), sum(listed), sum(comps),
       sum(discounts), sum(fees), sum(gross), sum(tax), sum(gross - fees - added - tax),
-      sum(gross - fees - added - listed - discounts), price_key, sum(added)
-    FROM settled LEFT JOIN ${typeNames} ON type_key = settled.event_id || ':' || split_part(price_key, ':', 2)
-    WHERE settled.event_id = $eventId GROUP BY price_key ORDER BY 1, 4 DESC, 2, price_key`,
+      sum(gross - fees - added - listed - discounts), price_key, sum(added) ${eventColumn('own.event_id')}
+    FROM (FROM settled WHERE ${isChosen}) AS own
+      LEFT JOIN ${typeNames} ON type_key = own.event_id || ':' || split_part(price_key, ':', 2)
+    GROUP BY own.event_id, price_key ORDER BY 1, 4 DESC, 2, price_key`
+
+/** Queries for what events have earned their promoters; see queries.ts. */
+export const statementQueries = {
+  settlement: settlementQuery(oneEvent),
   statement: `${settled}
     SELECT event_id, coalesce(name, event_id), starts_at, presenter, sum(tickets), sum(gross), sum(fees), sum(tax),
       sum(gross - fees - added - tax), sum(added)

@@ -13,24 +13,29 @@ import { defaultNamespace as namespace } from '../../data/keyspace'
 import { systemClock } from '../../platform/clock'
 import { launchApp } from '../../tools/testing/launched-app'
 import { quietLog as log } from '../../tools/testing/log'
-import { admin, sellSeats } from '../../tools/testing/printing-till'
+import { admin } from '../../tools/testing/printing-till'
+import { expectPayments } from '../../tools/testing/released/expect-payments'
 import { expectSeason } from '../../tools/testing/released/expect-season'
 import { expectServed } from '../../tools/testing/released/expect-served'
 import type { Expected } from '../../tools/testing/released/make-folder'
+import { stripeOf } from '../../tools/testing/released/take-payments'
 import { released, unpacked } from '../../tools/testing/released/unpacked'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { createApp } from '.'
 
 it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   'opens the data folder %s intact, backs it up first, and keeps selling',
   async name => {
     const dataDir = await unpacked(name)
-    const { atMs, values, orders, kept, served, season }: Expected = JSON.parse(
+    const { atMs, values, orders, kept, served, season, payments }: Expected = JSON.parse(
       await readFile(join(dataDir, 'expected.json'), 'utf8'),
     )
     // Resume the clock at the time the folder was created, so that the folder's event is never in the past.
     const agoMs = Date.now() - atMs
     const clock = { ...systemClock, now: () => Date.now() - agoMs }
-    const app = createApp({ dataDir, nodes: 1, version: '99.0.0', clock, log })
+    const stripe = await stripeOf(dataDir, clock.now)
+    onTestFinished(stripe.close)
+    const app = createApp({ dataDir, nodes: 1, version: '99.0.0', stripeAt: stripe.url, clock, log })
     onTestFinished(app.close)
     await app.ready
     const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
@@ -46,9 +51,14 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
     const sql = 'SELECT sum(amount_minor)::INTEGER FROM payments'
     await expect.poll(async () => (await page.reports.query({ sql })).rows).toEqual([[kept.EUR]])
     const { lastOrder } = JSON.parse(values['ledger:T01'] ?? '')
-    expect((await sellSeats(page, 19)).order.number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
+    const sale = newSale()
+    await page.selling.hold({ ...sale, wanted: seats(19) })
+    const { totalMinor } = await page.selling.quote({ basketId: sale.basketId, vouchers: [] })
+    const { order } = await page.selling.commit({ ...sale, payments: cash(totalMinor) })
+    expect(order.number).toBe(`T01-${String(lastOrder + 1).padStart(6, '0')}`)
     if (season) await expectSeason(page, season)
     if (served) await expectServed(app, page, served)
+    if (payments) await expectPayments(page, stripe, payments)
 
     const path = join(dataDir, 'updates', 'before-99.0.0.db')
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), log })

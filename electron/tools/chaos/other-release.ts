@@ -1,10 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdtemp, rm, symlink } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { formatVersions } from '../../data/keyspace'
 import { bundled } from '../bench/bundled'
+import { sourcesOf } from '../testing/packages/sources-of'
 import type { ChaosAttempt } from './history'
 
 const root = join(import.meta.dirname, '..', '..', '..')
@@ -27,15 +27,20 @@ export const canRunBeside = (commit: string): boolean =>
 
 /** Bundles another commit's chaos test terminal as `tillScript`, to be run with this checkout's packages. */
 export async function unpackRelease(commit: string): Promise<{ tillScript: string } & AsyncDisposable> {
-  const dir = await mkdtemp(join(tmpdir(), 'box-office-release-'))
-  execFileSync('git', ['archive', '--output', join(dir, 'sources.tar'), commit], { cwd: root })
-  execFileSync('tar', ['-xf', 'sources.tar'], { cwd: dir })
-  await symlink(join(root, 'node_modules'), join(dir, 'node_modules'), 'junction')
+  const sources = await sourcesOf(commit)
   // The folder moved after 0.11.0.
-  const folder = existsSync(join(dir, 'electron/tools')) ? 'tools/chaos' : 'lab/campaign'
-  const source = join(dir, 'electron', folder, 'till/terminal-process.ts')
-  return {
-    tillScript: await bundled(source, [], join(dir, 'out')),
-    [Symbol.asyncDispose]: () => rm(dir, { recursive: true, force: true }),
-  }
+  const folder = existsSync(join(sources.folder, 'electron/tools')) ? 'tools/chaos' : 'lab/campaign'
+  const source = join(sources.folder, 'electron', folder, 'till/terminal-process.ts')
+  return { ...sources, tillScript: await bundled(source, [], join(sources.folder, 'out')) }
+}
+
+/** Builds the previous release with its own configuration, but only its core, because the pages take much longer. */
+export async function buildPreviousRelease(): Promise<{ script: string } & AsyncDisposable> {
+  const sources = await sourcesOf(previousRelease.commit)
+  const config = "import all from './electron.vite.config'\nexport default { main: all.main }"
+  await writeFile(join(sources.folder, 'core.config.ts'), config)
+  await sources.build('--config', 'core.config.ts')
+  // A till does not start without a page to serve.
+  await cp(join(sources.folder, 'renderer/index.html'), join(sources.folder, 'out/renderer/index.html'))
+  return { ...sources, script: join(sources.folder, 'out/main/command.js') }
 }

@@ -14,7 +14,11 @@ export const smallVenue = {
 }
 
 /** Puts the small venue on sale, with `floorCapacity` standing places. */
-export async function openSmallVenue(connection: Connection, floorCapacity = 200): Promise<void> {
+export async function openSmallVenue(
+  connection: Connection,
+  floorCapacity = 200,
+  timeZone = 'Europe/Lisbon',
+): Promise<void> {
   const { eventId, hall, floor } = smallVenue
   const venueId = 'house'
   const adult = (priceMinor: number) => ({ priceType: 'adult', name: 'Adult', priceMinor })
@@ -42,7 +46,7 @@ export async function openSmallVenue(connection: Connection, floorCapacity = 200
           name: 'The House',
           city: 'Lisbon',
           capacity: 220,
-          timeZone: 'Europe/Lisbon',
+          timeZone,
         }),
       ),
       put(

@@ -48,7 +48,7 @@ export class Site implements Disposable {
 }
 
 /** Starts a venue's first computer, with an admin and the small venue on sale. */
-export async function openVenueAt(first: Computer, nodes: 1 | 3 = 1): Promise<Computer> {
+export async function openVenueAt(first: Computer, nodes: 1 | 3 = 1, timeZone?: string): Promise<Computer> {
   await first.switchOn('--nodes', String(nodes))
   const setUp = { ...admin, name: 'Ines', operationId: newId() }
   await until('the house has an admin', async () => (await first.page()).session.setUp(setUp))
@@ -58,7 +58,7 @@ export async function openVenueAt(first: Computer, nodes: 1 | 3 = 1): Promise<Co
   await once(relay.listen(0, '127.0.0.1'), 'listening')
   const endpoints = [`http://127.0.0.1:${(relay.address() as AddressInfo).port}`]
   const connection = connect({ endpoints, namespace, seed: first.name, log })
-  await until('the house is on sale', () => openSmallVenue(connection, 50_000).then(() => true))
+  await until('the house is on sale', () => openSmallVenue(connection, 50_000, timeZone).then(() => true))
   connection.close()
   relay.close()
   await first.sell()

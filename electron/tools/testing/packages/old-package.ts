@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, rename, rm, symlink } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { inProject } from '../../packaging/application'
+import { sourcesOf } from './sources-of'
 
 const run = promisify(execFile)
 
@@ -25,18 +25,14 @@ export async function copyOldPackage(folder: string): Promise<void> {
 
 async function buildOldPackage(): Promise<void> {
   await mkdir(dirname(kept), { recursive: true })
+  await using sources = await sourcesOf(commit)
   const draft = await mkdtemp(`${kept}-draft-`)
-  const source = await mkdtemp(join(tmpdir(), 'ticketcd-old-source-'))
-  const node = (...args: string[]) => run(process.execPath, args, { cwd: source })
   try {
-    await run('git', ['archive', '--output', join(source, 'source.tar'), commit], { cwd: inProject() })
-    await run('tar', ['-xf', 'source.tar'], { cwd: source })
-    await symlink(inProject('node_modules'), join(source, 'node_modules'))
-    await node('node_modules/electron-vite/bin/electron-vite.js', 'build', '--logLevel=error')
+    await sources.build()
     const layOut = "await (await import('./electron/packaging/linux.ts')).layOutLinux(process.argv[1])"
-    await node('--import', 'tsx', '--input-type=module', '-e', layOut, join(draft, 'package'))
+    await sources.node('--import', 'tsx', '--input-type=module', '-e', layOut, join(draft, 'package'))
     await rename(join(draft, 'package'), kept)
   } finally {
-    for (const folder of [draft, source]) await rm(folder, { recursive: true, force: true })
+    await rm(draft, { recursive: true, force: true })
   }
 }

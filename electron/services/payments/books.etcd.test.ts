@@ -124,7 +124,7 @@ it.each(['card', 'cash'] as const)(
     })
     for (const paper of [receiptPaper(paid, letterhead), refundPaper(paid, letterhead)]) {
       expect(JSON.stringify(paper)).toContain('Card refund that failed')
-      expect(JSON.stringify(paper)).not.toMatch(/credit taken back|Deposit/)
+      expect(JSON.stringify(paper)).not.toMatch(/credit returned|Deposit/)
     }
     const { report } = await closeShift(till, shift, { EUR: 100_00 - cashMinor })
     expect(report.sections[0]?.expectedMinor).toBe(100_00 - cashMinor)

@@ -70,7 +70,7 @@ export const doorText = {
   left: (whenAndWhere: string) => `Left at ${whenAndWhere}`,
   moreSeats: (n: number) => `and ${count(n)} more`,
   usedTickets: (n: number) => `${counted(n, 'ticket was', 'tickets were')} used at the door`,
-  takingUsed: 'Taking back a used ticket is listed as an exception at the door.',
+  takingUsed: 'Returning a used ticket is listed as an exception at the door.',
   scannedBefore: (n: number) => `${counted(n, 'ticket was', 'tickets were')} scanned by the previous system`,
   ready: { in: 'Scan a ticket', out: 'Scan a ticket out' },
   anyway: 'Let in anyway',

@@ -50,7 +50,7 @@ export const booksText: Catalogue['booksText'] = {
     shareSold,
     averagePrice: 'Ticketumsatz, geteilt durch die bezahlten Tickets.',
     freeTickets: 'Freikarten und Tickets zum Preis von null, etwa für Begleitpersonen.',
-    ticketSales: 'Erlös ohne Gebühren, mit Steuer.',
+    ticketSales: 'Erlös ohne Gebühren und aufgeschlagene Steuer, mit der im Preis enthaltenen Steuer.',
     topPrice: 'Der höchste Preis für eine Person, den ein Termin für diese Zone nennt.',
     sold: 'Bezahlte oder verschenkte Plätze, die nicht zurückkamen.',
     reserved: 'Plätze, die auf Zahlung warten: Reservierungen, offene Rechnungen und offene Kartenzahlungen.',

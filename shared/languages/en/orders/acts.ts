@@ -57,9 +57,9 @@ export const actsText = {
     includes: (minor: number, currency: string) =>
       `It includes ${formatMoney(minor, currency)} from the gift card that paid for this order, which loses that credit.`,
     becomesDue: 'The unspent credit leaves the gift card, and becomes a refund due:',
-    takeBack: (minor: number, currency: string) => `Take back ${formatMoney(minor, currency)}`,
-    did: (minor: number, currency: string) => `${formatMoney(minor, currency)} taken back from the gift card`,
-    takenBack: 'Credit taken back',
+    takeBack: (minor: number, currency: string) => `Return ${formatMoney(minor, currency)} of credit`,
+    did: (minor: number, currency: string) => `${formatMoney(minor, currency)} of gift card credit returned`,
+    takenBack: 'Credit returned',
     needsFormatVersion:
       'This is unavailable until an admin enables new features under Cluster → Tills and updates.',
   },

@@ -90,7 +90,7 @@ export const paperText = {
   validUntil: (day: string) => `Valid until ${day}`,
   noExpiry: 'No expiry date',
   refundFailed: 'Card refund that failed',
-  creditTaken: (card: string) => `${card}, credit taken back`,
+  creditTaken: (card: string) => `${card}, credit returned`,
   deposit: (method: string) => `Deposit, ${method}`,
   leftToPay: 'Balance due',
   version: (version: string) => `TickETCD ${version}`,

@@ -94,7 +94,7 @@ export const booksText = {
     dueForTickets:
       'Ticket refunds that have not been paid yet. Once paid, they count as Refunds. Excludes deposits, merchandise and returned gift card credit.',
     kept: 'Gross sales less refunds, both paid and due. Includes fees and tax.',
-    ticketSales: 'Net sales less fees. Includes tax.',
+    ticketSales: 'Net sales less fees and added tax. Includes any tax within the price.',
     net: 'Net sales less fees and the tax on tickets.',
     fees: 'The booking fees included in net sales.',
     taxInTickets: 'The tax included in ticket sales.',

@@ -3,7 +3,7 @@ import { counted, isOne } from '../format'
 /** Text for the page on which a manager defines the venue's own payment methods. */
 export const paymentMethodsText = {
   title: 'Payment methods',
-  intro: 'Other ways to pay, besides cash, cards, gift cards and transfers. They give no change.',
+  intro: 'Payment methods besides cash, cards, gift cards and transfers. They give no change.',
   none: 'No other payment methods yet.',
   needsFormatVersion: 'Older tills would refund these payments in cash.',
   starts: {

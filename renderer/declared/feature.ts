@@ -155,8 +155,6 @@ export interface MenuEntry extends ConditionalContribution {
 export interface Dialog {
   name: Overlay
   Component: ComponentType
-  /** Buffers keystrokes while the dialog's code is loading, because they are meant for the dialog. */
-  keysWait?: true
   /** The dialog can also be opened when no user is signed in. */
   isForAnybody?: true
 }

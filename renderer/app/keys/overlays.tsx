@@ -27,7 +27,7 @@ export function Overlays({ screens }: { screens: readonly Screen[] }) {
       {open === 'palette' && isEntered && <KeysWait />}
       {open === 'palette' && <Palette screens={screens} />}
       {open === 'keys' && <KeySheet />}
-      <Suspense fallback={dialog?.keysWait && <KeysWait />}>{dialog && <dialog.Component />}</Suspense>
+      <Suspense fallback={<KeysWait />}>{dialog && <dialog.Component />}</Suspense>
     </>
   )
 }

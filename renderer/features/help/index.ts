@@ -19,7 +19,6 @@ export const feature: Feature = {
     {
       name: 'help',
       isForAnybody: true,
-      keysWait: true,
       Component: loadedLater('HelpDialog', () => import('./help-dialog')),
     },
   ],

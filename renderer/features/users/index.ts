@@ -41,7 +41,6 @@ export const feature: Feature = {
     {
       name: 'cashier',
       Component: loadedLater('CashierDialog', () => import('./account/cashier-dialog')),
-      keysWait: true,
     },
   ],
 }

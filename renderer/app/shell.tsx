@@ -39,7 +39,8 @@ export function Shell({ user }: { user: SessionUser }) {
         <Banners />
         <Slot name="strips" />
       </div>
-      <div className="flex min-h-0 grow print:block">
+      {/* Without a basis, the browser would measure the whole screen again after every change to it. */}
+      <div className="flex min-h-0 grow basis-0 print:block">
         {trainingId && !testCopy && <ExerciseColumn />}
         <main ref={screenRef} tabIndex={-1} className="min-w-0 grow outline-none">
           <Switch>

@@ -101,7 +101,11 @@ const storageName = 'ticketcd.till'
  */
 export function createTillStore(memory: TillMemory) {
   const store = create<TillState>(() => recall(memory))
-  store.subscribe(state => memory.setItem(storageName, JSON.stringify(toRemember(state))))
+  store.subscribe(state => {
+    const text = JSON.stringify(toRemember(state))
+    // Most changes affect nothing that is stored, and every write is a message to another process.
+    if (text !== memory.getItem(storageName)) memory.setItem(storageName, text)
+  })
   return store
 }
 export type TillStore = ReturnType<typeof createTillStore>

@@ -1,4 +1,6 @@
 import { create } from 'zustand'
+import { useShallow } from 'zustand/shallow'
+import type { TicketType } from '#shared/events/event'
 import type { SeatingExplanation } from '#shared/selling/why-best'
 import { exchangeInForce } from '../../sale/exchange/exchange-store'
 import { currentBill, notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
@@ -33,6 +35,8 @@ export interface Gathering {
   accessible: number
   /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
+  /** What the basket calls these seats while they are pending, even if another event is opened in the meantime. */
+  names: { eventName: string; eventStart: string; type: TicketType }
 }
 
 /** The cashier's selections and typed input. None of it is sent to the terminal. */
@@ -43,7 +47,7 @@ export interface DeskState {
   typed: string
   group: SeatGroup | undefined
   gathering: Gathering | undefined
-  /** Batches of key presses that are queued or in flight. Each is kept until the basket reflects its response. */
+  /** Batches of key presses that are queued or in flight. Each is kept until the basket has its seats, or it is refused. */
   asking: readonly Gathering[]
   /** The seat selected in the basket. The next price key changes its price type. */
   line: PlaceId | undefined
@@ -65,6 +69,10 @@ const clearDesk: DeskState = {
 }
 
 export const useDesk = create<DeskState>(() => clearDesk)
+
+/** The price key presses whose seats are not in the basket yet. They are displayed, but are never part of the bill. */
+export const usePendingSeats = (): readonly Gathering[] =>
+  useDesk(useShallow(({ asking, gathering }) => (gathering ? [...asking, gathering] : asking)))
 
 export const clearDigits = (): void => useDesk.setState({ typed: '' })
 

@@ -4,7 +4,15 @@ import { type SlotState, slotState } from '#shared/selling/occupancy'
 import { withAddedTax } from '../../gallery/added-tax'
 import { withOwnMethods } from '../../gallery/own-methods'
 import type { GalleryState } from '../../gallery/state'
-import { arabicTitle, longNames, longTitle, loseQuorum, refused, rightToLeft } from '../../gallery/troubles'
+import {
+  arabicTitle,
+  longNames,
+  longTitle,
+  loseQuorum,
+  refused,
+  rightToLeft,
+  unanswered,
+} from '../../gallery/troubles'
 
 const standing = { path: '/counter/:standing', role: 'cashier' } as const
 const seated = { path: '/counter/:seated', role: 'cashier', hasBasket: true } as const
@@ -55,6 +63,12 @@ const seatCard = (state: SlotState, more: Partial<SeatOrder> = {}): Omit<Gallery
 export const states: Record<string, GalleryState> = {
   'counter/full': { ...seated, shows: ({ counterText }) => counterText.seats(3) },
   'counter/empty': { ...standing, shows: ({ counterText }) => counterText.emptyBasket },
+  'counter/pending': {
+    ...seated,
+    keys: ['F2'],
+    answers: { 'selling.hold': unanswered },
+    shows: ({ counterText }) => counterText.findingSeats(1),
+  },
   'counter/nothing-on-sale': {
     ...standing,
     path: '/counter',

@@ -113,7 +113,7 @@ export function createMessages(options: PlacesOptions) {
             wanted: [...wantedOf(picks), ...wanted],
             ...(instead && { instead: instead.map(placeOf) }),
           })
-          till.setState({ picks: [] })
+          if (till.getState().picks.length > 0) till.setState({ picks: [] })
           // The notice also blocks any Enter that the cashier pressed before these seats were visible.
           const view = viewNotice(held.lines.filter(line => !staying.some(place => isSamePlace(place, line))))
           if (view) notify(view)

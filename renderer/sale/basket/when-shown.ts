@@ -53,10 +53,12 @@ export function whenShown(isShown: (baskets: BasketsById) => boolean, act: () =>
 
 /** Resolves when the screen shows the basket that the terminal returned, so that the cashier sees what is being paid for. */
 export function basketShown({ basketId, lines }: Basket, then = () => {}): Promise<void> {
-  return whenShown(baskets => {
-    const now = baskets.get(basketId)?.lines
-    return now?.length === lines.length && lines.every((line, n) => isSameTicket(line, now[n]))
-  }, then).shown()
+  return whenShown(baskets => areSameTickets(lines, baskets.get(basketId)?.lines), then).shown()
+}
+
+/** Whether two lists have the same places with the same prices, in the same order. */
+export function areSameTickets(a: readonly TicketLine[], b: readonly TicketLine[] | undefined): boolean {
+  return a.length === b?.length && a.every((line, n) => isSameTicket(line, b[n]))
 }
 
 function isSameTicket(a: TicketLine, b: TicketLine | undefined): boolean {

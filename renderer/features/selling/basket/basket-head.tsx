@@ -14,6 +14,13 @@ import { letGo } from '../letting-go'
 
 /** Shows the ticket count and the remaining hold time. */
 export function BasketHead({ bill, basket }: { bill: Bill; basket: DisplayedBasket | undefined }) {
+  // Pending seats are not counted. Until the first one is held, only keep the space.
+  if (bill.itemCount === 0)
+    return (
+      <h2 className="h-9 shrink-0">
+        <span className="sr-only">{counterText.basket}</span>
+      </h2>
+    )
   const onlySeats = basket?.lines.every(isNumbered) === true && basket.lines.length === bill.ticketCount
   return (
     <header className="flex min-h-9 shrink-0 flex-wrap items-center gap-x-2 px-4">

@@ -22,6 +22,7 @@ import { Button, IconButton } from '../../../ui/button'
 import { loadedBeside, loadedLater, Nothing } from '../../../ui/loaded-later'
 import { seasonTicketPath } from '../../../ui/paths'
 import { basketText, counterText, named, tenderText } from '../../../ui/text'
+import { useDesk } from '../desk'
 import { useExchangeNow } from '../exchange'
 import {
   ExchangeChecking,
@@ -86,15 +87,18 @@ const DrawerQuestion = loadedLater('DrawerQuestion', () => import('../drawer/dra
 
 /** The right side of the counter: the previous sale, the current basket and the payment controls. */
 export function BasketPanel() {
-  const { sale, undo } = useTill()
+  const sale = useTill(state => state.sale)
+  const undo = useTill(state => state.undo)
   const lastSale = useLastSale()
   const basket = useCurrentBasket()
   const whole = useBill()
+  // Pending seats make room for themselves, so that nothing moves when they are held.
+  const hasLines = useDesk(({ asking, gathering }) => whole.itemCount + asking.length > 0 || !!gathering)
   const exchange = useExchangeNow()
   const asking = useAsking(exchange?.operationId)
   const stopped = useExchange(state => state.stopped)
   // Hide the last sale to make room for an exchange's old and new tickets.
-  const toldSale = exchange && whole.itemCount > 0 ? undefined : lastSale
+  const toldSale = exchange && hasLines ? undefined : lastSale
   const done = useExchange(state => state.done)
   const asked = useApprovalRequest(state => state.asked)
   const isDrawerAsking = useDrawerQuestion(state => state.question !== undefined)
@@ -108,7 +112,7 @@ export function BasketPanel() {
   // The tickets are shown elsewhere: on the lost-response card during a check, and in the order during a card payment.
   const isElsewhere = sale.step === 'checking' || sale.step === 'device' || sale.step === 'settling'
   // Make room for the next customer's tickets, but keep showing printer problems.
-  const hasNext = isElsewhere || whole.itemCount > 0
+  const hasNext = isElsewhere || hasLines
   const printed = done ? papersOf(done) : toldSale
   const bill = isElsewhere
     ? { ...whole, ticketCount: 0, itemCount: 0, discounts: [], fees: [], taxes: [], addedTaxes: [] }
@@ -119,7 +123,7 @@ export function BasketPanel() {
       aria-label={counterText.basket}
       className="col-start-3 row-span-2 row-start-2 flex min-h-0 flex-col overflow-hidden border-line border-l bg-surface contain-strict has-[.fixed]:contain-none"
     >
-      <CutShortStrips isBrief={whole.itemCount > 0} />
+      <CutShortStrips isBrief={hasLines} />
       <LeftOrderStrips />
       {asking && exchange?.stands.is === 'sending' ? (
         <ExchangeChecking id={exchange.operationId} sentAt={exchange.stands.sentAt} />
@@ -136,7 +140,7 @@ export function BasketPanel() {
       ) : (
         toldSale && <LastSaleStrip key={toldSale.orderId} sale={toldSale} hasNext={hasNext} />
       )}
-      <PaperLine sale={undo || stopped || hasNext ? undefined : printed} isBrief={whole.itemCount > 0} />
+      <PaperLine sale={undo || stopped || hasNext ? undefined : printed} isBrief={hasLines} />
       {mailed && mailed === printed?.orderId && !undo && !hasNext && (
         <MailLine key={mailed} orderId={mailed} />
       )}
@@ -144,12 +148,12 @@ export function BasketPanel() {
         <LinkLine orderId={printed.orderId} />
       )}
       <OpenPayments />
-      {bill.itemCount > 0 && <BasketHead bill={bill} basket={basket} />}
+      {hasLines && !isElsewhere && <BasketHead bill={bill} basket={basket} />}
       <div className="min-h-0 grow overflow-y-auto">
-        {bill.itemCount > 0 ? (
+        {hasLines && !isElsewhere ? (
           <>
             <BillLines bill={bill} />
-            {!exchange && !tool && sale.step === 'open' && (
+            {bill.itemCount > 0 && !exchange && !tool && sale.step === 'open' && (
               <div className="grid justify-items-start gap-1 px-2.5 py-1">
                 <GoodsButton />
                 {bill.ticketCount === 0 && <DonationButton />}

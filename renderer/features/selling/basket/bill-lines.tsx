@@ -11,13 +11,14 @@ import { useInventory } from '../../../stores/inventory'
 import { loadedBeside } from '../../../ui/loaded-later'
 import { Money } from '../../../ui/money'
 import { basketText, counterText, formatMoney, named } from '../../../ui/text'
-import { useDesk } from '../desk'
+import { useDesk, usePendingSeats } from '../desk'
 import { takeGoodsAway } from '../goods/acts'
 import { PricePicker } from '../prices/price-picker'
 import { rowOfLine, rowsInWords, whereInWords } from '../seating/seating-words'
 import { EventHeading } from './event-heading'
-import { type FoldedLine, foldedLines } from './folded-lines'
-import { Line } from './line'
+import type { FoldedLine } from './folded-lines'
+import { Line, PendingLine } from './line'
+import { withPending } from './pending-lines'
 
 const SeasonLines = loadedBeside('SeasonLines', () => import('./season-lines'))
 
@@ -77,12 +78,14 @@ function GoodsLines({ bill: { goods, totalMinor, currency = '' } }: { bill: Bill
 }
 
 function TicketLines({ bill }: { bill: Bill }) {
-  return bill.groups.map(({ eventId, eventName, eventStart, lines }) => (
+  return withPending(bill.groups, usePendingSeats()).map(({ eventId, eventName, eventStart, lines }) => (
     <div key={eventId}>
       <EventHeading {...{ eventId, eventName, eventStart }} />
       <ul className="divide-y divide-line">
-        {foldedLines(lines).map(line => {
+        {lines.map((line, at) => {
           const currency = bill.currency ?? ''
+          // biome-ignore lint/suspicious/noArrayIndexKey: a pending line has nothing but its position.
+          if (line.kind === 'pending') return <PendingLine key={at} {...line} />
           if (line.kind === 'places')
             return (
               <PlacesLine
@@ -177,11 +180,11 @@ function whyRepriced(line: TicketLine | undefined, currency: string): string | u
 
 /** `40 × Child, rows D–H`. Lists the individual seats when expanded, or when one is selected with the keyboard. */
 function FoldedSeats({
-  line: { seats, of },
+  line: { seats, of, pendingCount },
   currency,
   children,
 }: {
-  line: FoldedLine
+  line: FoldedLine & { pendingCount?: number }
   currency: string
   children: ReactNode
 }) {
@@ -200,7 +203,9 @@ function FoldedSeats({
             <span className="block truncate text-label leading-4.25">
               {counterText.foldedSeats(named(of.priceName), rows)}
             </span>
-            <span className="block truncate text-ink-faint text-meta leading-3.75">{whereInWords(of)}</span>
+            <span className="block truncate text-ink-faint text-meta leading-3.75">
+              {pendingCount ? counterText.findingSeats(pendingCount) : whereInWords(of)}
+            </span>
           </span>
           <span className="min-w-13.5 text-right text-label tabular-nums">
             <Money minor={of.priceMinor * seats.length} currency={currency} />

@@ -10,7 +10,7 @@ export interface FoldedLine {
 }
 
 /** The minimum number of similar seats to collapse into one line. */
-const foldedFrom = 8
+export const foldedFrom = 8
 
 /** Collapses many similar seats into one line, at the position of the first seat. */
 export function foldedLines(lines: readonly BillLine[]): (BillLine | FoldedLine)[] {

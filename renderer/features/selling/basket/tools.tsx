@@ -1,4 +1,5 @@
 import { ArchiveRestore, X } from 'lucide-react'
+import { memo } from 'react'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
 import { quoting, useTill } from '../../../sale/page-till'
 import { useAside } from '../../../stores/aside'
@@ -16,7 +17,7 @@ const PriceForm = loadedBeside('PriceForm', () => import('./price-form'))
 const HouseTool = loadedBeside('HouseTool', () => import('../house-seats/house-tool'))
 
 /** The basket actions other than payment. */
-export function BasketTools({ currency }: { currency: string }) {
+export const BasketTools = memo(function BasketTools({ currency }: { currency: string }) {
   const tool = useBasketTool(state => state.tool)
   const vouchers = useTill(state => state.vouchers)
   // An exchange allows repricing (a better seat at the old price), but keeps the order's discounts.
@@ -55,7 +56,7 @@ export function BasketTools({ currency }: { currency: string }) {
       </fieldset>
     </div>
   )
-}
+})
 
 function ToolButton(props: { tool: Parameters<typeof toggleTool>[0]; keys: string; label: string }) {
   const { tool, keys, label } = props

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { useNotice } from '../../../sale/page-till'
 import { type InventoryFacts, useInventory, useInventoryFacts, useSeatPlan } from '../../../stores/inventory'
 import { Kbd } from '../../../ui/kbd'
+import { loadedBeside } from '../../../ui/loaded-later'
 import { counterText, named } from '../../../ui/text'
 import { chooseUsual, useChoice } from '../choice'
 import { useDesk } from '../desk'
@@ -11,7 +12,8 @@ import { NoticeLine } from '../prices/notice-line'
 import { PriceKeys } from '../prices/price-keys'
 import { EventHead } from './event-head'
 import { SeatedEvent } from './seated-event'
-import { TicketTypeCard } from './ticket-type-card'
+
+const TicketTypeCard = loadedBeside('TicketTypeCard', () => import('./ticket-type-card'))
 
 /** The middle of the counter: the chosen event, its seats or ticket types, and the keys that sell them. */
 export function EventPanel() {

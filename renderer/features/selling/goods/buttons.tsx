@@ -1,4 +1,5 @@
 import { Gift } from 'lucide-react'
+import { memo } from 'react'
 import { useBill } from '../../../sale/page-till'
 import { useTerminal } from '../../../stores/terminal'
 import { Button } from '../../../ui/button'
@@ -9,7 +10,7 @@ import { keyOf } from '../keys/keys'
 import { changeToKeep, keepChange } from './acts'
 
 /** Opens the list of merchandise and gift cards, if the venue can sell them. */
-export function GoodsButton() {
+export const GoodsButton = memo(function GoodsButton() {
   if (!useTerminal(state => state.welcome?.goods?.isRaised)) return null
   return (
     <Button
@@ -23,7 +24,7 @@ export function GoodsButton() {
       {basketText.goods.title}
     </Button>
   )
-}
+})
 
 /** Asks for a donation, or offers to donate the change when the typed cash exceeds the total. */
 export function DonationButton() {

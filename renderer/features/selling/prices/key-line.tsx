@@ -68,7 +68,9 @@ function useIsBeforeFirst(): boolean {
 }
 
 function WhatEnterDoes({ inventory }: { inventory: InventoryFacts }): ReactNode {
-  const { typed, isWalking, line } = useDesk()
+  const typed = useDesk(state => state.typed)
+  const isWalking = useDesk(state => state.isWalking)
+  const line = useDesk(state => state.line)
   const sale = useTill(state => state.sale)
   const bill = useBill()
   const isAsking = useApprovalRequest(state => state.asked !== undefined)

@@ -1,4 +1,5 @@
 import { Users } from 'lucide-react'
+import { memo } from 'react'
 import type { Price } from '#shared/events/event'
 import { useBill, useCurrentBasket, useTill } from '../../../sale/page-till'
 import { countByPriceType } from '../../../sale/rules/bill'
@@ -10,7 +11,7 @@ import { Kbd } from '../../../ui/kbd'
 import { counterText, formatMoney, named } from '../../../ui/text'
 import { pressPrice } from '../acts'
 import { type EventSelection, useChoice } from '../choice'
-import { type Gathering, useDesk } from '../desk'
+import { useDesk, usePendingSeats } from '../desk'
 import { behindKeys } from '../keys/in-turn'
 import { keyOf } from '../keys/keys'
 import { MorePrices, toggleMorePrices } from './more-prices'
@@ -33,51 +34,17 @@ export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
       className="relative flex gap-1.5 narrow:gap-1 bg-surface px-3 narrow:px-2 py-2"
     >
       {isMorePrices && <MorePrices choice={choice} />}
-      {keys.slice(0, keys.findLastIndex(key => key.isSold) + 1).map(({ priceType, name }, index) => {
-        const price = choice.chosen?.type.prices.find(price => price.priceType === priceType)
-        const count = counts.get(priceType) ?? 0
-        const isMarked = isOpen && canSell && count > 0
-        return (
-          <button
-            key={priceType}
-            type="button"
-            aria-keyshortcuts={`F${index + 1}`}
-            disabled={!price || !canSell || !isOpen || choice.chosen?.whyNot !== undefined}
-            onClick={({ shiftKey }) => behindKeys(() => pressPrice(index, shiftKey))}
-            className={classes(
-              'relative flex min-h-12.5 min-w-12 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 narrow:px-1 py-1.5 text-left',
-              'enabled:hover:bg-hover disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off disabled:outline-none',
-              isMarked
-                ? 'border-accent-fill outline outline-accent-fill -outline-offset-2'
-                : 'border-line-strong',
-              // Leave a gap after F4, as on a keyboard.
-              index === 4 && 'ml-1.5',
-            )}
-          >
-            <span
-              title={priceInWords(price ?? { name })}
-              className="flex items-center justify-between gap-1 text-meta"
-            >
-              <span className="truncate font-semibold">{named(name)}</span>
-              {price && <Terms price={price} />}
-            </span>
-            <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
-              <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
-              <span className="tabular-nums">{priceText(price?.priceMinor, inventory.event.currency)}</span>
-            </span>
-            {price && typed && (
-              <span className="-top-2 -right-1 absolute grid h-4.5 place-items-center rounded-full border border-accent-line bg-accent-soft px-1.5 font-[650] text-accent text-meta">
-                {counterText.times(typed)}
-              </span>
-            )}
-            {count > 0 && (
-              <span className="-top-2 -right-1 absolute grid h-4.5 min-w-5.5 place-items-center rounded-full bg-accent-fill px-1 font-[650] text-meta text-on-accent">
-                ×{count}
-              </span>
-            )}
-          </button>
-        )
-      })}
+      {keys.slice(0, keys.findLastIndex(key => key.isSold) + 1).map(({ priceType, name }, index) => (
+        <PriceKey
+          key={priceType}
+          {...{ index, name, typed }}
+          price={choice.chosen?.type.prices.find(price => price.priceType === priceType)}
+          currency={inventory.event.currency}
+          count={counts.get(priceType) ?? 0}
+          isActive={isOpen && canSell}
+          isOnSale={choice.chosen?.whyNot === undefined}
+        />
+      ))}
       {more.length > 0 && (
         <button
           type="button"
@@ -94,6 +61,62 @@ export function PriceKeys({ inventory }: { inventory: InventoryFacts }) {
     </div>
   )
 }
+
+interface PriceKeyProps {
+  index: number
+  name: string
+  /** Undefined if the chosen ticket type lacks this price. */
+  price: Price | undefined
+  currency: string
+  count: number
+  typed: string | undefined
+  /** Whether the basket can be changed now. */
+  isActive: boolean
+  isOnSale: boolean
+}
+
+/** Memoised, so that a key press renders only its own key. */
+const PriceKey = memo(function PriceKey(props: PriceKeyProps) {
+  const { index, name, price, currency, count, typed, isActive, isOnSale } = props
+  const isMarked = isActive && count > 0
+  return (
+    <button
+      type="button"
+      aria-keyshortcuts={`F${index + 1}`}
+      disabled={!price || !isActive || !isOnSale}
+      onClick={({ shiftKey }) => behindKeys(() => pressPrice(index, shiftKey))}
+      className={classes(
+        'relative flex min-h-12.5 min-w-12 max-w-32 flex-auto flex-col justify-between rounded-control border bg-surface px-1.5 narrow:px-1 py-1.5 text-left',
+        'enabled:hover:bg-hover disabled:cursor-not-allowed disabled:border-line disabled:bg-sunken disabled:text-ink-off disabled:outline-none',
+        isMarked ? 'border-accent-fill outline outline-accent-fill -outline-offset-2' : 'border-line-strong',
+        // Leave a gap after F4, as on a keyboard.
+        index === 4 && 'ml-1.5',
+      )}
+    >
+      <span
+        title={priceInWords(price ?? { name })}
+        className="flex items-center justify-between gap-1 text-meta"
+      >
+        <span className="truncate font-semibold">{named(name)}</span>
+        {price && <Terms price={price} />}
+      </span>
+      <span className="flex flex-wrap items-end justify-between gap-x-1 text-meta">
+        <KeyCap name={`F${index + 1}`} isMarked={isMarked} />
+        <span className="tabular-nums">{priceText(price?.priceMinor, currency)}</span>
+      </span>
+      {price && typed && (
+        <span className="-top-2 -right-1 absolute grid h-4.5 place-items-center rounded-full border border-accent-line bg-accent-soft px-1.5 font-[650] text-accent text-meta">
+          {counterText.times(typed)}
+        </span>
+      )}
+      {count > 0 && (
+        <span className="-top-2 -right-1 absolute grid h-4.5 min-w-5.5 place-items-center rounded-full bg-accent-fill px-1 font-[650] text-meta text-on-accent">
+          ×{count}
+        </span>
+      )}
+    </button>
+  )
+})
 
 /** The typed digits, to be shown as a count on the price keys. Once the basket has tickets, the digits are shown as cash. */
 function useTypedCount(): string | undefined {
@@ -135,24 +158,18 @@ function priceText(priceMinor: number | undefined, currency: string): string {
 
 /** The basket's ticket count per price, either for the chosen ticket type or for all of the event's seats. */
 function useCounts({ inventory, chosen }: EventSelection<InventoryFacts>): ReadonlyMap<string, number> {
-  const { picks, sale } = useTill()
+  const picks = useTill(state => state.picks)
+  const isChecking = useTill(state => state.sale.step === 'checking')
   const basket = useCurrentBasket()
-  const gathering = useDesk(state => state.gathering)
-  const asking = useDesk(state => state.asking)
-  if (!chosen || sale.step === 'checking') return new Map()
+  const pending = usePendingSeats().flatMap(({ eventId, ticketType, priceTypes }) =>
+    priceTypes.map(priceType => ({ eventId, ticketType, priceType, count: 1 })),
+  )
+  if (!chosen || isChecking) return new Map()
   const { type, sells } = chosen.type
   return countByPriceType(
     basket?.lines ?? [],
-    [...picks, ...[gathering, ...asking].flatMap(typedTickets)],
+    [...picks, ...pending],
     ticket =>
       ticket.eventId === inventory.event.eventId && (sells.by === 'zones' || ticket.ticketType === type),
   )
-}
-
-/** Returns tickets for the seats that the price keys have requested but that are not held yet. */
-function typedTickets(gathering: Gathering | undefined) {
-  return (gathering?.priceTypes ?? []).map(priceType => {
-    const { eventId = '', ticketType = '' } = gathering ?? {}
-    return { eventId, ticketType, priceType, count: 1 }
-  })
 }

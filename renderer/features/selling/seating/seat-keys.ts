@@ -2,8 +2,8 @@ import { partyOf } from '#shared/events/price-terms'
 import { accessFirst, wheelchairsIn } from '#shared/halls/access'
 import type { TicketLine } from '#shared/orders/order'
 import { isSamePlace } from '#shared/orders/order-rules'
-import type { Basket, PlaceSelection } from '#shared/selling/contract'
-import { basketShown, whenShown } from '../../../sale/basket/when-shown'
+import type { PlaceSelection } from '#shared/selling/contract'
+import { areSameTickets, basketShown, whenShown } from '../../../sale/basket/when-shown'
 import { currentBasket, notify, places, useNotice, useTill } from '../../../sale/page-till'
 import { isNumbered } from '../../../sale/rules/bill'
 import { offerForZone, priceFor } from '../../../sale/rules/offers'
@@ -73,6 +73,7 @@ export function addSeats(
       priceTypes: [...(own?.priceTypes ?? []), ...Array<string>(count).fill(priceType)],
       accessible: (own?.accessible ?? 0) + accessible,
       lacking: lacking ?? own?.lacking,
+      names: { eventName: inventory.event.name, eventStart: inventory.event.start, type: chosen.type },
     },
   }))
   queue = queue.then(holdNow)
@@ -217,13 +218,12 @@ async function hold(gathering: Gathering, asked: EventSelection | undefined) {
   const group = groupIn(eventId)
   const choice = isInFront(eventId) ? currentChoice() : asked
   if (choice?.inventory.event.eventId !== eventId) return
-  const isShown = (basket: Basket) => basketShown(basket, () => answered(gathering))
   // An exchange replaces its wheelchair spaces first, unless the cashier has just been told that there are none.
   const missing = lacking ? 0 : spacesMissing()
   const byHand = gathering.accessible + missing === 0 ? chosenByHand(gathering) : []
   const joined = byHand.length > 0 ? await seatsBeside(choice, gathering) : undefined
   if (joined) {
-    await places.exchange(joined.wanted, [], isShown)
+    await holdMore(joined.wanted, [], () => answered(gathering))
     await warnOfSeats(choice, { byHand, beside: joined.beside, count: joined.wanted.length })
     return
   }
@@ -233,7 +233,9 @@ async function hold(gathering: Gathering, asked: EventSelection | undefined) {
     (before.length > 0 ? (group?.accessible ?? 0) : 0) + gathering.accessible,
     Math.min(priceTypes.length, wheelchairsIn(before) + missing),
   )
-  await holdBest(choice.inventory, { ...gathering, priceTypes, accessible }, before, isShown)
+  await holdBest(choice.inventory, { ...gathering, priceTypes, accessible }, before, () =>
+    answered(gathering),
+  )
   await warnOfSeats(choice, { lacking })
 }
 
@@ -250,9 +252,9 @@ async function clicksShown(): Promise<void> {
 
 async function holdBest(
   inventory: PlannedInventory,
-  request: Gathering,
+  request: TicketRequest & { eventId: string },
   instead: readonly TicketLine[],
-  isShown: (basket: Basket) => Promise<void> = basketShown,
+  onShown = () => {},
 ) {
   const { eventId, ticketType, priceTypes, accessible } = request
   const kept = (currentBasket()?.lines ?? []).filter(line => !instead.some(place => isSamePlace(place, line)))
@@ -269,13 +271,36 @@ async function holdBest(
     priceTypes: [...priceTypes.slice(0, fixed), ...sharedOut(priceTypes.slice(fixed))],
     ...(accessible > 0 && { accessible }),
   }
-  await places.exchange([want], instead, async basket => {
-    await isShown(basket)
-    const seats = basket.lines.filter(
-      line => isNumbered(line) && !kept.some(place => isSamePlace(place, line)),
-    )
+  await holdMore([want], instead, lines => {
+    const seats = lines.filter(line => isNumbered(line) && !kept.some(place => isSamePlace(place, line)))
     chose(groupOf(inventory, ticketType, accessible, seats))
+    onShown()
   })
+}
+
+/**
+ * Holds seats, and calls `onShown` with the basket's lines in the same render that shows them. The feed may report the
+ * seats before or after the response, and they must never be displayed as both pending and held, or as neither.
+ */
+async function holdMore(
+  wanted: readonly PlaceSelection[],
+  instead: readonly TicketLine[],
+  onShown: (lines: readonly TicketLine[]) => void,
+) {
+  const linesNow = () => currentBasket()?.lines ?? []
+  const seatCount = () => linesNow().filter(isNumbered).length
+  const before = seatCount()
+  let shown: readonly TicketLine[] = []
+  const show = (lines: readonly TicketLine[]) => {
+    if (!areSameTickets(lines, shown)) onShown(lines)
+    shown = lines
+  }
+  const early = whenShown(
+    () => seatCount() > before,
+    () => show(linesNow()),
+  )
+  await places.exchange(wanted, instead, basket => basketShown(basket, () => show(basket.lines)))
+  early.stop()
 }
 
 async function giveBack(inventory: PlannedInventory, priceType: string) {

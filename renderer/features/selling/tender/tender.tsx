@@ -1,4 +1,5 @@
 import { Banknote, Lock } from 'lucide-react'
+import { memo } from 'react'
 import { taxKey } from '#shared/orders/extras'
 import { goodsMinor } from '#shared/orders/order-rules'
 import { addsGoods, useBasketTool } from '../../../sale/basket-tool'
@@ -37,7 +38,7 @@ const CardPanel = loadedBeside('CardPanel', () => import('./card-panel'))
 const unnoticedMs = 200
 
 /** The amount due and the payment methods. Pinned to the bottom, so it never scrolls. */
-export function Tender({ bill }: { bill: Bill }) {
+export const Tender = memo(function Tender({ bill }: { bill: Bill }) {
   const { itemCount } = bill
   const venueCurrency = useInventory(state =>
     state.status === 'shown' ? state.inventory.event.currency : undefined,
@@ -96,7 +97,7 @@ export function Tender({ bill }: { bill: Bill }) {
       )}
     </section>
   )
-}
+})
 
 function WaysToPay(props: { bill: Bill; currency: string; canPay: boolean; isSelling: boolean }) {
   const { bill, currency, canPay, isSelling } = props

@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import { useTill } from '../../../sale/page-till'
 import { useAcceptedMethods } from '../../../stores/own-methods'
 import { ariaKeys } from '../../../ui/chord'
@@ -23,7 +24,7 @@ export function useOwnWayName(): string | undefined {
 }
 
 /** The non-cash payment methods, each with its key. Goods without tickets must also be paid for immediately. */
-export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: boolean }) {
+export const Ways = memo(function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: boolean }) {
   const panel = useTender(state => state.panel)
   const isExchanging = useExchangeNow() !== undefined
   const isPaying = useTill(state => state.sale.step !== 'open')
@@ -43,7 +44,7 @@ export function Ways({ disabled, hasTickets }: { disabled: boolean; hasTickets: 
       ))}
     </fieldset>
   )
-}
+})
 
 export function WayButton(props: {
   way: keyof typeof tenderText.way

@@ -241,6 +241,7 @@ export const counterText: Catalogue['counterText'] = {
   emptyBasket: 'Noch nichts gewählt',
   emptyBasketHint: 'Preistaste F1 bis F8 drücken oder Plätze wählen.',
   notHeld: 'erst mit Enter belegt',
+  findingSeats: n => (n === 1 ? 'Platz wird gesucht…' : `Plätze werden gesucht (${count(n)})…`),
   priceIsNow: (now, told, priceName) => `Jetzt ${now} statt ${told} · ${priceName}`,
   pricedEach: (priceName, price) => `${priceName} · je ${price}`,
   pricedParty: (priceName, price, n) => `${priceName} · ${price} für ${count(n)}`,

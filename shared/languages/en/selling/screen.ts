@@ -267,6 +267,7 @@ export const counterText = {
   emptyBasket: 'The basket is empty',
   emptyBasketHint: 'Press a price key (F1 to F8) or choose seats.',
   notHeld: 'not held until sold',
+  findingSeats: (n: number) => (n === 1 ? 'Finding a seat…' : `Finding seats (${count(n)})…`),
   priceIsNow: (now: string, told: string, priceName: string) => `Now ${now}, was ${told} · ${priceName}`,
   pricedEach: (priceName: string, price: string) => `${priceName} · ${price} each`,
   pricedParty: (priceName: string, price: string, n: number) => `${priceName} · ${price} for ${count(n)}`,

@@ -1,4 +1,5 @@
 import { UserRound, X } from 'lucide-react'
+import { memo } from 'react'
 import { useBasketTool } from '../../../../sale/basket-tool'
 import { useTill } from '../../../../sale/page-till'
 import { Button, IconButton } from '../../../../ui/button'
@@ -13,7 +14,7 @@ import { TicketLanguage } from '../ticket-language'
 const BuyerSearch = loadedBeside('BuyerSearch', () => import('./buyer-search'))
 
 /** The field for finding or creating the basket's buyer. A walk-up sale needs no buyer. */
-export function BuyerField() {
+export const BuyerField = memo(function BuyerField() {
   const buyer = useTill(state => state.buyer)
   const isOpen = useBasketTool(state => state.tool === 'buyer')
   if (isOpen) return <BuyerSearch onClose={closeTool} />
@@ -61,7 +62,7 @@ export function BuyerField() {
       <TicketLanguage />
     </div>
   )
-}
+})
 
 /** Shown while the basket is empty, so that the customer can be chosen before the tickets. */
 export function BuyerButton() {

@@ -23,6 +23,9 @@ import { released, unpacked } from '../../tools/testing/released/unpacked'
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { createApp } from '.'
 
+/** A running till rewrites the times in these keys by the clock. */
+const renewed = ['config:date', 'config:stripe-status']
+
 it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
   'opens the data folder %s intact, backs it up first, and keeps selling',
   async name => {
@@ -41,7 +44,7 @@ it.each(readdirSync(released).filter(name => name.endsWith('.tgz')))(
     const keys = connect({ endpoints: await app.endpoints, namespace, seed: 'test', log })
     onTestFinished(() => keys.close())
 
-    for (const [key, value] of Object.entries(values))
+    for (const [key, value] of Object.entries(values).filter(([key]) => !renewed.includes(key)))
       expect(JSON.parse((await keys.get(key))?.value ?? '{}'), key).toMatchObject(JSON.parse(value))
     expect(await auditKeyspace(keys)).toMatchObject({ orders, kept, violations: [] })
 

@@ -1,7 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { LeftOpen } from '#shared/backups/left-open'
+import { aheadOf } from '../../cluster/etcd/ahead-of'
 import type { Connection } from '../../cluster/etcd/model'
 import { keyspace, type StoredShown } from '../../data/keyspace'
+import { visitAll } from '../../platform/visit-all'
 import type { GiveWay } from './giving-way'
 import { readingInto } from './reading'
 import { type Facts, noFacts } from './reading/facts'
@@ -18,7 +20,7 @@ const patienceMs = 5_000
  */
 async function findLeasesOver(connection: Connection, { baskets, claims }: Facts): Promise<Set<string>> {
   const hanging = new Map<string, string>()
-  for (const [key, { leaseId }] of [...baskets, ...claims])
+  for (const { key, leaseId } of [...baskets.values(), ...claims])
     if (leaseId !== undefined) hanging.set(leaseId, key)
   const over = new Set<string>()
   for (const [leaseId, key] of hanging) if (await isOver(connection, leaseId, key)) over.add(leaseId)
@@ -88,8 +90,10 @@ export async function auditKeyspace(
   let keys = 0
   let isHalfFilled = false
   const fillingKey = keyspace.config.populate.key()
-  for await (const page of connection.pages('', { revision })) {
-    for (const kv of page.kvs) for (const violation of read(kv)) violations.push(violation)
+  for await (const page of aheadOf(connection.pages('', { revision }))) {
+    await visitAll(page.kvs, kv => {
+      for (const violation of read(kv)) violations.push(violation)
+    })
     isHalfFilled ||= page.kvs.some(({ key }) => key === fillingKey)
     keys += page.kvs.length
     options.onProgress?.(keys, Math.max(keys, all?.count ?? 0))
@@ -113,7 +117,7 @@ export async function auditKeyspace(
     ...(isHalfFilled && { isHalfFilled }),
     leftOpen: leftOpenOf(facts, newest.clusterId),
     orders: facts.orders.size,
-    claims: facts.claims.size,
+    claims: facts.claims.length,
     baskets: facts.baskets.size,
     numbers: numbersGiven(facts),
     records: recordsIn(facts),

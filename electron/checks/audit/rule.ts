@@ -23,11 +23,13 @@ export interface AuditRule<Subject> {
   findings(subject: Subject): Iterable<RuleFinding>
 }
 
-export function* violationsOf<Subject>(
+export function violationsOf<Subject>(
   rules: readonly AuditRule<Subject>[],
   subject: Subject,
-): Generator<AuditViolation> {
+): AuditViolation[] {
+  const violations: AuditViolation[] = []
   for (const rule of rules)
     for (const { keys, detail } of rule.findings(subject))
-      yield { rule: rule.name, keys, detail: englishOf(detail), message: detail }
+      violations.push({ rule: rule.name, keys, detail: englishOf(detail), message: detail })
+  return violations
 }

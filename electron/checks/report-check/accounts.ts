@@ -5,6 +5,7 @@ import type { Order, OwnMethodId, TicketLine } from '#shared/orders/order'
 import { isOwnMethod } from '#shared/orders/payment-methods'
 import { type Account, owedAccounts } from '#shared/reports/accounts'
 import type { ClosedMonth } from '../../data/keyspace'
+import { visitAll } from '../../platform/visit-all'
 import {
   bookedAs,
   bookedHere,
@@ -19,7 +20,7 @@ import {
 import type { ExpectedTables } from './figure-table'
 import { goodsEntries } from './goods'
 import { paidBackIn } from './money'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 
 /*
  * The report check's independent accounts. The reports treat journal entries as transfers between accounts, whereas this

@@ -1,7 +1,8 @@
 import type { Event } from '#shared/events/event'
 import type { User } from '../../data/keyspace'
+import { visitAll } from '../../platform/visit-all'
 import type { FigureTable } from './figure-table'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 
 /** The customers, and the events that they can attend. */
 interface CustomerReportData {

@@ -3,6 +3,7 @@ import { asListed, tillElsewhere } from '#shared/orders/elsewhere'
 import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import { shopSeller } from '#shared/shop/seller'
+import { visitAll } from '../../platform/visit-all'
 import type { Calendar } from './calendar'
 import {
   addedTaxOf,
@@ -21,7 +22,7 @@ import {
 } from './entries'
 import type { ExpectedTables } from './figure-table'
 import { depositEntries, goodsEntries, withoutGoods } from './goods'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 import { receivedEntries } from './received'
 
 type ColumnAmounts = Record<string, number>

@@ -1,6 +1,7 @@
+import { visitAll } from '../../platform/visit-all'
 import { priceNameOf, takingsOf, total } from './entries'
 import type { FigureTable } from './figure-table'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 
 /** Adds the figures that promoters' statements must show for these orders: sales at each list price, and card payments. */
 export function addStatements(figures: FigureTable, orders: readonly CheckedOrder[]): Promise<void> {

@@ -1,7 +1,9 @@
 import { detailOf } from '#shared/contract/actions'
 import type { Place } from '#shared/orders/order'
+import { aheadOf } from '../../cluster/etcd/ahead-of'
 import type { Connection } from '../../cluster/etcd/model'
 import { type AuditedAction, type Decoded, keyspace } from '../../data/keyspace'
+import { visitAll } from '../../platform/visit-all'
 
 interface RecordDecoder<Value> {
   prefix(): string
@@ -17,11 +19,11 @@ export type StoredVenue = Awaited<ReturnType<typeof storedAt>>
 export async function storedAt(connection: Connection, revision: number) {
   async function read<Value>(kind: RecordDecoder<Value>, having?: RegExp): Promise<Value[]> {
     const values: Value[] = []
-    for await (const { kvs } of connection.pages(kind.prefix(), { revision }))
-      for (const { value } of having ? kvs.filter(kv => having.test(kv.value)) : kvs) {
+    for await (const { kvs } of aheadOf(connection.pages(kind.prefix(), { revision })))
+      await visitAll(having ? kvs.filter(kv => having.test(kv.value)) : kvs, ({ value }) => {
         const decoded = kind.decode(value)
         if (decoded.ok) values.push(decoded.value)
-      }
+      })
     return values
   }
   const performances = await read(keyspace.event)

@@ -1,9 +1,10 @@
 import type { TaxExtra } from '#shared/orders/extras'
+import { visitAll } from '../../platform/visit-all'
 import { bookedHere, extrasIn, takingsOf, wasPaid } from './entries'
 import type { FigureTable } from './figure-table'
 import { grossByRate, includedTax } from './figures'
 import { goodsEntries } from './goods'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 
 /** Adds the all-time included tax for each rate, and each added tax with the sales that it was charged or waived on. */
 export function addTaxes(figures: FigureTable, orders: readonly CheckedOrder[]): Promise<void> {

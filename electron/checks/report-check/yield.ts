@@ -1,7 +1,8 @@
+import { visitAll } from '../../platform/visit-all'
 import type { Calendar } from './calendar'
 import { priceNameOf, type TicketEntry, takingsOf } from './entries'
 import type { FigureTable } from './figure-table'
-import { type CheckedOrder, visitAll } from './orders'
+import type { CheckedOrder } from './orders'
 import { placesOf, type StoredProgramme } from './places'
 
 /** Adds the all-production totals that the production reports must show for these orders, which share a currency. */

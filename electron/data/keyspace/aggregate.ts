@@ -90,8 +90,9 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
     parts(key) {
       if (!key.startsWith(start)) return undefined
       const found = key.slice(start.length).split(':')
+      if (found.length !== parts.length) return undefined
       try {
-        return found.length === parts.length ? found.map(decodeIdPart) : undefined
+        return key.includes('%') ? found.map(decodeIdPart) : found
       } catch {
         return undefined
       }

@@ -126,5 +126,4 @@ export const storedEntries = z.union([
 ])
 
 /** Whether a stored order needs its schema to unpack it, so that parsing its JSON is not enough. */
-export const hasPackedParts = (text: string): boolean =>
-  text.includes('"kinds":[') || text.includes('"slots":[') || text.includes('"entries":"')
+export const hasPackedParts = (text: string): boolean => /"(?:kinds":\[|slots":\[|entries":")/.test(text)

@@ -80,7 +80,8 @@ function reconstructed(order: Order): { order: Order; first: TicketLine[]; taken
   const used = new Set(order.lines.flatMap(line => (line.ticketId ? ticketIdOf(line) : [])))
   // A ticket may be in the place where another ticket of the order started out, in which case that id is taken.
   const unused = (line: TicketLine, earlier: readonly Exchange[]) => {
-    let ticketId = ticketIdOf({ ...line, ticketId: firstPlace(order, line, earlier) })
+    const { eventId, areaId, slot } = line
+    let ticketId = ticketIdOf({ eventId, areaId, slot, ticketId: firstPlace(order, line, earlier) })
     while (used.has(ticketId)) ticketId += '_'
     used.add(ticketId)
     return withTicketId(line, ticketId)

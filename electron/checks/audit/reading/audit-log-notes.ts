@@ -66,7 +66,7 @@ export const auditLogNotes: NamedNote[] = [
     const before = facts.chains.get(terminalId)?.given ?? nothingGiven
     const given = givenBy(value)
     facts.chains.set(terminalId, { key, createRevision, n, hash: value.hash, given })
-    const subject = shared(value.subject)
+    const { subject } = value
     const skipped = facts.skipped.get(terminalId) ?? []
     facts.skipped.set(terminalId, skipped)
     for (const [kind, letter] of numberKinds) {
@@ -110,7 +110,7 @@ export const auditLogNotes: NamedNote[] = [
   }),
 
   noteOf(keyspace.purchase, ({ key, value }, { facts }) => {
-    facts.purchases.set(key, purchaseText(value))
+    facts.purchases.set(key, purchaseText(value, value.at, value.tickets))
   }),
 
   noteOf(keyspace.email, ({ parts: [address = ''], value: { username } }, { facts }) => {

@@ -15,7 +15,7 @@ export interface AuditTicketLine {
 type AuditPlace = Pick<AuditTicketLine, 'eventId' | 'areaId' | 'slot'>
 
 /** A taken slot. A block has no owner unless it is kept for a lost sale. All other claims refer to their owner's key. */
-export type AuditClaim = AuditPlace & { leaseId: string | undefined; createRevision: number } & (
+export type AuditClaim = AuditPlace & { key: string; leaseId: string | undefined; createRevision: number } & (
     | { state: 'block'; keptFor: string | undefined }
     | { state: 'hold' | 'reservation' | 'sale'; owner: string; ticketType: string; priceType: string }
   )
@@ -121,8 +121,8 @@ export interface Facts {
   eventPlans: Map<string, string>
   /** The ids of events whose customers are still being moved to a new plan. */
   moving: Set<string>
-  /** Maps the key of a customer's existing claim to the key of the block that a move has reserved for them. */
-  keptSeats: Map<string, string>
+  /** Maps the key of a customer's existing claim to the block that a move has reserved for them. */
+  keptSeats: Map<string, AuditClaim>
   /** The revision at which each event last moved to another plan, indexed by the event's key. */
   movedAt: Map<string, number>
   /** The ids of the sections in each version of a layout. */
@@ -131,7 +131,10 @@ export interface Facts {
     string,
     { eventId: string; areaId: string | undefined; zones: string[]; priceTypes: string[] }
   >
-  claims: Map<string, AuditClaim>
+  /** In key order. */
+  claims: AuditClaim[]
+  /** The same claims by event id, area id and slot, which is much quicker than building a key. */
+  claimsByPlace: Map<string, Map<string, AuditClaim[]>>
   /** The numbers of held, reserved, sold and blocked places, indexed by area key. */
   taken: Map<string, [number, number, number, number]>
   /** The state that the terminals show at the same revision, if they were queried. */
@@ -262,7 +265,8 @@ export function noFacts(): Facts {
     movedAt: new Map(),
     plans: new Map(),
     ticketTypes: new Map(),
-    claims: new Map(),
+    claims: [],
+    claimsByPlace: new Map(),
     taken: new Map(),
     shown: [],
     eventStarts: new Map(),
@@ -312,11 +316,42 @@ export function claimKeyOf({ eventId, areaId, slot }: AuditPlace): string {
   return keyspace.claim.key(eventId, areaId, slotPart(slot))
 }
 
+export function addClaim({ claims, claimsByPlace }: Facts, claim: AuditClaim): void {
+  claims.push(claim)
+  const areas = claimsByPlace.get(claim.eventId) ?? new Map<string, AuditClaim[]>()
+  const slots = areas.get(claim.areaId) ?? []
+  if (slots.length === 0) claimsByPlace.set(claim.eventId, areas.set(claim.areaId, slots))
+  slots[claim.slot] = claim
+}
+
+export function claimAt(
+  { claimsByPlace }: Facts,
+  { eventId, areaId, slot }: AuditPlace,
+): AuditClaim | undefined {
+  return claimsByPlace.get(eventId)?.get(areaId)?.[slot]
+}
+
+/** Builds each key only once while the event stays the same, because claims are sorted by event. */
+export function rememberingKeys(kind: { key(eventId: string, id: string): string }): typeof kind.key {
+  const keys = new Map<string, string>()
+  let lastEventId: string | undefined
+  return (eventId, id) => {
+    if (eventId !== lastEventId) keys.clear()
+    lastEventId = eventId
+    const known = keys.get(id)
+    if (known !== undefined) return known
+    const key = kind.key(eventId, id)
+    keys.set(id, key)
+    return key
+  }
+}
+
+export const areaKeyOf = rememberingKeys(keyspace.area)
+
 /** Whether this claim remains only because the customer's move to another seat is unfinished. */
-export function isLeaving({ keptSeats, claims, moving }: Facts, key: string, claim: AuditClaim): boolean {
-  const block = claims.get(keptSeats.get(key) ?? '')
+export function isLeaving({ keptSeats, moving }: Facts, claim: AuditClaim): boolean {
   const isOfOrder = claim.state === 'sale' || claim.state === 'reservation'
-  return isOfOrder && block !== undefined && moving.has(claim.eventId)
+  return isOfOrder && moving.has(claim.eventId) && keptSeats.has(claim.key)
 }
 
 export function ownerAt(facts: Facts, key: string): AuditClaimOwner | undefined {
@@ -334,17 +369,14 @@ export function zoneAt(facts: Facts, area: AuditArea, slot: number): string | un
 }
 
 /** Formats the order details that a purchase must match, so that the two can be compared. */
-export function purchaseText(summary: {
-  number: string
-  status: string
-  at: string
-  totalMinor: number
-  currency: string
-  tickets: readonly { ticketType: string; priceType: string; quantity: number }[]
-}): string {
-  const { number, status, at, totalMinor, currency } = summary
-  const tickets = summary.tickets.map(
+export function purchaseText(
+  summary: { number: string; status: string; totalMinor: number; currency: string },
+  at: string,
+  tickets: readonly { ticketType: string; priceType: string; quantity: number }[],
+): string {
+  const { number, status, totalMinor, currency } = summary
+  const counts = tickets.map(
     ({ ticketType, priceType, quantity }) => `${quantity} ${ticketType} ${priceType}`,
   )
-  return [number, status, at, totalMinor, currency, ...tickets.sort()].join(', ')
+  return [number, status, at, totalMinor, currency, ...counts.sort()].join(', ')
 }

@@ -2,7 +2,7 @@ import type { Order as StoredOrder, TicketLine } from '#shared/orders/order'
 import { keyspace, seatLeftFor } from '../../../data/keyspace'
 import { violationsOf } from '../rule'
 import { orderRules } from '../rules'
-import { type AuditClaimOwner, type AuditOrder, type AuditTicketLine, claimKeyOf } from './facts'
+import { type AuditClaimOwner, type AuditOrder, type AuditTicketLine, addClaim, claimKeyOf } from './facts'
 import { type NamedNote, type Notebook, noteOf } from './notes'
 import type { DecodedRecord } from './read'
 import { noteShiftCash } from './restore-notes'
@@ -12,23 +12,22 @@ import { addTo, moneyOf } from './sums'
 /** Collects facts from claims and their owners. */
 export const sellingNotes: NamedNote[] = [
   noteOf(keyspace.claim, ({ key, parts, value, leaseId, createRevision }, { facts, shared }) => {
-    const [eventId = '', areaId = '', slot] = parts
-    const place = {
-      eventId: shared(eventId),
-      areaId: shared(areaId),
-      slot: Number(slot),
-      leaseId,
-      createRevision,
-    }
+    const [eventId, areaId, slot] = [shared(parts[0] ?? ''), shared(parts[1] ?? ''), Number(parts[2])]
     if (value.state === 'block') {
       const { state, lostSale } = value
       const keptFor = lostSale && shared(keyspace.lost.key(lostSale.terminalId, lostSale.lostId))
-      facts.claims.set(key, { ...place, state, keptFor })
+      const block = { key, eventId, areaId, slot, leaseId, createRevision, state, keptFor }
+      addClaim(facts, block)
       const left = seatLeftFor(value)
-      if (left) facts.keptSeats.set(claimKeyOf({ ...left, eventId }), key)
+      if (left) facts.keptSeats.set(claimKeyOf({ ...left, eventId }), block)
     } else
-      facts.claims.set(key, {
-        ...place,
+      addClaim(facts, {
+ key,
+        eventId,
+        areaId,
+        slot,
+        leaseId,
+        createRevision,
         state: value.state,
         owner:
           value.state === 'hold'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { catalogues } from '#shared/languages/all'
 import { wordedIn } from '#shared/languages/wording'
-import { noFacts } from '../reading/facts'
+import { addClaim, noFacts } from '../reading/facts'
 import { violationsOf } from '../rule'
 import { leaseRules } from './leases'
 
@@ -16,7 +16,8 @@ it('finds baskets and holds on an expired lease', () => {
     const key = `basket:T01:${basketId}`
     facts.baskets.set(key, { key, claimState: 'hold', keeps: [], byHand: [], currency: 'EUR', leaseId })
   }
-  facts.claims.set('claim:e:a:000007', {
+  addClaim(facts, {
+    key: 'claim:e:a:000007',
     ...line,
     state: 'hold',
     createRevision: 1,
@@ -25,7 +26,7 @@ it('finds baskets and holds on an expired lease', () => {
   })
   facts.leasesOver.add('100')
 
-  const violations = [...violationsOf(leaseRules, facts)]
+  const violations = violationsOf(leaseRules, facts)
   expect(violations).toMatchObject([
     {
       rule: 'lease-over',

@@ -66,7 +66,7 @@ const order = (fields: Partial<Order>): DecodedRecord<Order> => ({
 })
 
 const brokenBy = (fields: Partial<Order>) =>
-  [...violationsOf(moneyRules, order(fields))].map(({ rule, detail }) => `${rule}: ${detail}`)
+  violationsOf(moneyRules, order(fields)).map(({ rule, detail }) => `${rule}: ${detail}`)
 
 describe('an order’s money', () => {
   it.each<[what: string, fields: Partial<Order>]>([

@@ -2,6 +2,7 @@ import { coded } from '#shared/languages/coded'
 import {
   type AuditClaim,
   type AuditTicketLine,
+  claimAt,
   claimKeyOf,
   type Facts,
   ownerAt,
@@ -15,12 +16,14 @@ const isAt = (claim: AuditClaim) => (line: AuditTicketLine) =>
 const claimOwner: AuditRule<Facts> = {
   name: 'claim-owner',
   *findings(facts) {
-    for (const [key, claim] of facts.claims) {
+    for (const claim of facts.claims) {
       if (claim.state === 'block') continue
+      const { key } = claim
       const owner = ownerAt(facts, claim.owner)
-      const why = facts.tombstones.has(claim.owner) ? 'ownerGivenUp' : 'ownerMissing'
-      if (!owner) yield { keys: [key, claim.owner], detail: coded.finding[why](claim.owner) }
-      else if (!owner.keeps.some(isAt(claim)))
+      if (!owner) {
+        const why = facts.tombstones.has(claim.owner) ? 'ownerGivenUp' : 'ownerMissing'
+        yield { keys: [key, claim.owner], detail: coded.finding[why](claim.owner) }
+      } else if (!owner.keeps.some(isAt(claim)))
         yield { keys: [key, claim.owner], detail: coded.finding.ownerLacksPlace(claim.owner) }
     }
   },
@@ -32,9 +35,9 @@ export const ownerClaim: AuditRule<Facts> = {
   *findings(facts) {
     for (const { key, keeps } of ownersOf(facts))
       for (const line of keeps) {
+        if (claimAt(facts, line)) continue
         const claimKey = claimKeyOf(line)
-        if (!facts.claims.has(claimKey))
-          yield { keys: [key, claimKey], detail: coded.finding.noClaim(claimKey) }
+        yield { keys: [key, claimKey], detail: coded.finding.noClaim(claimKey) }
       }
   },
 }
@@ -43,19 +46,23 @@ const oneOwner: AuditRule<Facts> = {
   name: 'one-owner',
   *findings(facts) {
     for (const { key, keeps } of ownersOf(facts)) {
-      const seen = new Set<string>()
+      // A place without a claim is identified by its key.
+      const seen = new Set<AuditClaim | string>()
       for (const line of keeps) {
+        const claim = claimAt(facts, line)
+        const place = claim ?? claimKeyOf(line)
+        const isRepeated = seen.has(place)
+        seen.add(place)
+        if (!isRepeated && claim?.state !== 'block' && (!claim || claim.owner === key)) continue
         const claimKey = claimKeyOf(line)
-        const claim = facts.claims.get(claimKey)
-        if (seen.has(claimKey)) yield { keys: [key, claimKey], detail: coded.finding.keptTwice(claimKey) }
+        if (isRepeated) yield { keys: [key, claimKey], detail: coded.finding.keptTwice(claimKey) }
         else if (claim?.state === 'block')
           yield { keys: [key, claimKey], detail: coded.finding.isBlock(claimKey) }
-        else if (claim && claim.owner !== key)
+        else if (claim)
           yield {
             keys: [key, claim.owner, claimKey],
             detail: coded.finding.otherOwner(claimKey, claim.owner),
           }
-        seen.add(claimKey)
       }
     }
   },
@@ -64,15 +71,19 @@ const oneOwner: AuditRule<Facts> = {
 const claimAgrees: AuditRule<Facts> = {
   name: 'claim-agrees',
   *findings(facts) {
-    for (const [key, claim] of facts.claims) {
+    for (const claim of facts.claims) {
       if (claim.state === 'block') continue
+      const { key } = claim
       const owner = ownerAt(facts, claim.owner)
       const line = owner?.keeps.find(isAt(claim))
       if (!owner || !line) continue
-      const listed = [owner.claimState, line.ticketType, line.priceType].join(' ')
-      const claimed = [claim.state, claim.ticketType, claim.priceType].join(' ')
-      if (listed !== claimed)
-        yield { keys: [key, owner.key], detail: coded.finding.ownerDiffers(claimed, listed) }
+      const listed = [owner.claimState, line.ticketType, line.priceType]
+      const claimed = [claim.state, claim.ticketType, claim.priceType]
+      if (listed.some((part, n) => part !== claimed[n]))
+        yield {
+          keys: [key, owner.key],
+          detail: coded.finding.ownerDiffers(claimed.join(' '), listed.join(' ')),
+        }
     }
   },
 }
@@ -80,9 +91,9 @@ const claimAgrees: AuditRule<Facts> = {
 const lostPlace: AuditRule<Facts> = {
   name: 'lost-place',
   *findings({ claims, undecided }) {
-    for (const [key, claim] of claims)
+    for (const claim of claims)
       if (claim.state === 'block' && claim.keptFor !== undefined && !undecided.has(claim.keptFor))
-        yield { keys: [key, claim.keptFor], detail: coded.finding.keptForNobody(claim.keptFor) }
+        yield { keys: [claim.key, claim.keptFor], detail: coded.finding.keptForNobody(claim.keptFor) }
   },
 }
 

@@ -1,16 +1,25 @@
+import type { Message } from '#shared/base/message'
 import { isAction } from '#shared/contract/actions'
 import { coded } from '#shared/languages/coded'
 import { keyspace } from '../../../data/keyspace'
-import { type AuditArea, type AuditClaim, claimKeyOf, type Facts, isLeaving, zoneAt } from '../reading/facts'
+import {
+  type AuditArea,
+  type AuditClaim,
+  type AuditClaimOwner,
+  areaKeyOf,
+  claimAt,
+  type Facts,
+  isLeaving,
+  rememberingKeys,
+  zoneAt,
+} from '../reading/facts'
 import type { AuditRule } from '../rule'
 
 const areaOf = (facts: Facts, { eventId, areaId }: AuditClaim): AuditArea | undefined =>
-  facts.areas.get(keyspace.area.key(eventId, areaId))
+  facts.areas.get(areaKeyOf(eventId, areaId))
 
 /** All claims, except those of customers for whom an unfinished move has reserved another seat. */
-function* settledClaims(facts: Facts): Generator<[key: string, claim: AuditClaim]> {
-  for (const [key, claim] of facts.claims) if (!isLeaving(facts, key, claim)) yield [key, claim]
-}
+const settledClaims = (facts: Facts) => facts.claims.filter(claim => !isLeaving(facts, claim))
 
 /** A ticket keeps its type and price even if a move rezones its seat or assigns a seat in another zone. */
 const isFromBeforeMove = ({ movedAt }: Facts, { eventId, createRevision }: AuditClaim) =>
@@ -23,7 +32,8 @@ const isBroughtBack = ({ orders }: Facts, owner: string) =>
 const claimPlace: AuditRule<Facts> = {
   name: 'claim-place',
   *findings(facts) {
-    for (const [key, claim] of settledClaims(facts)) {
+    for (const claim of settledClaims(facts)) {
+      const { key } = claim
       const area = areaOf(facts, claim)
       if (!area) yield { keys: [key], detail: coded.finding.noAreaInEvent(claim.areaId, claim.eventId) }
       else if (area.kind === 'general-admission' && claim.slot >= area.capacity)
@@ -36,28 +46,36 @@ const claimPlace: AuditRule<Facts> = {
   },
 }
 
+/** Why the claim's ticket type does not offer its place at its price, or undefined if it does. */
+function whyNotOffered(
+  facts: Facts,
+  claim: AuditClaim & { state: AuditClaimOwner['claimState'] },
+  typeKey: string,
+): Message | undefined {
+  const type = facts.ticketTypes.get(typeKey)
+  if (!type) return coded.finding.noKey(typeKey)
+  const area = areaOf(facts, claim)
+  if (
+    area &&
+    !sells(facts, type, area, claim.slot) &&
+    !isFromBeforeMove(facts, claim) &&
+    !isBroughtBack(facts, claim.owner)
+  )
+    return coded.finding.placeNotOffered(typeKey)
+  const isOffered =
+    type.priceTypes.includes(claim.priceType) || facts.pricesRemoved.get(typeKey)?.includes(claim.priceType)
+  return isOffered ? undefined : coded.finding.noPrice(typeKey, claim.priceType)
+}
+
 const claimTicketType: AuditRule<Facts> = {
   name: 'claim-ticket-type',
   *findings(facts) {
-    const offered = (typeKey: string, { priceTypes }: { priceTypes: string[] }) => [
-      ...priceTypes,
-      ...(facts.pricesRemoved.get(typeKey) ?? []),
-    ]
-    for (const [key, claim] of facts.claims) {
-      if (claim.state === 'block' || facts.orders.get(claim.owner)?.hasOldPrices) continue
-      const typeKey = keyspace.ticketType.key(claim.eventId, claim.ticketType)
-      const type = facts.ticketTypes.get(typeKey)
-      const area = areaOf(facts, claim)
-      if (!type) yield { keys: [key, typeKey], detail: coded.finding.noKey(typeKey) }
-      else if (
-        area &&
-        !sells(facts, type, area, claim.slot) &&
-        !isFromBeforeMove(facts, claim) &&
-        !isBroughtBack(facts, claim.owner)
-      )
-        yield { keys: [key, typeKey], detail: coded.finding.placeNotOffered(typeKey) }
-      else if (!offered(typeKey, type).includes(claim.priceType))
-        yield { keys: [key, typeKey], detail: coded.finding.noPrice(typeKey, claim.priceType) }
+    const typeKeyOf = rememberingKeys(keyspace.ticketType)
+    for (const claim of facts.claims) {
+      if (claim.state === 'block') continue
+      const typeKey = typeKeyOf(claim.eventId, claim.ticketType)
+      const detail = whyNotOffered(facts, claim, typeKey)
+      if (detail && !facts.orders.get(claim.owner)?.hasOldPrices) yield { keys: [claim.key, typeKey], detail }
     }
   },
 }
@@ -66,7 +84,7 @@ const capacity: AuditRule<Facts> = {
   name: 'capacity',
   *findings(facts) {
     const claimed = new Map<AuditArea, number>()
-    for (const [, claim] of settledClaims(facts)) {
+    for (const claim of settledClaims(facts)) {
       const area = areaOf(facts, claim)
       if (area) claimed.set(area, (claimed.get(area) ?? 0) + 1)
     }
@@ -79,14 +97,13 @@ const capacity: AuditRule<Facts> = {
 const oneSpot: AuditRule<Facts> = {
   name: 'one-spot',
   *findings(facts) {
-    for (const [key, claim] of settledClaims(facts)) {
+    for (const claim of settledClaims(facts)) {
       const area = claim.state === 'block' ? undefined : areaOf(facts, claim)
       if (area?.kind !== 'seated') continue
       for (const slot of facts.sections.get(area.sectionKey)?.insteadOf.get(claim.slot) ?? []) {
-        const otherKey = claimKeyOf({ ...claim, slot })
-        const other = facts.claims.get(otherKey)
-        if (other && other.state !== 'block' && !isLeaving(facts, otherKey, other))
-          yield { keys: [key, otherKey], detail: coded.finding.sameSpot(otherKey) }
+        const other = claimAt(facts, { ...claim, slot })
+        if (other && other.state !== 'block' && !isLeaving(facts, other))
+          yield { keys: [claim.key, other.key], detail: coded.finding.sameSpot(other.key) }
       }
     }
   },
@@ -94,10 +111,9 @@ const oneSpot: AuditRule<Facts> = {
 
 const keptSeat: AuditRule<Facts> = {
   name: 'kept-seat',
-  *findings({ keptSeats, claims, moving }) {
-    for (const key of keptSeats.values())
-      if (!moving.has(claims.get(key)?.eventId ?? ''))
-        yield { keys: [key], detail: coded.finding.keptWithoutMove() }
+  *findings({ keptSeats, moving }) {
+    for (const { key, eventId } of keptSeats.values())
+      if (!moving.has(eventId)) yield { keys: [key], detail: coded.finding.keptWithoutMove() }
   },
 }
 

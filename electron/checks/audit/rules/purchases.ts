@@ -34,7 +34,7 @@ function* purchasesOf(order: AuditOrder): Generator<[purchaseKey: string, text: 
       const name = `${ticketType} ${priceType}`
       tickets.set(name, { ticketType, priceType, quantity: (tickets.get(name)?.quantity ?? 0) + 1 })
     }
-    const text = purchaseText({ ...order, at, tickets: [...tickets.values()] })
+    const text = purchaseText(order, at, [...tickets.values()])
     yield [keyspace.purchase.key(buyer, eventId, orderId), text]
   }
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 
 /**
  * The expected hash of an audit record: the hex SHA-256 of the record's JSON without `v`, `hash` or spaces, and with each
@@ -6,15 +6,18 @@ import { createHash } from 'node:crypto'
  * @param unsealed additional fields to exclude, for a Z report
  */
 export function recordHash(text: string, unsealed: readonly string[] = []): string {
-  const { v, hash, ...sealed } = JSON.parse(text) as Record<string, unknown>
-  for (const name of unsealed) delete sealed[name]
-  return createHash('sha256').update(inOrderOfNames(sealed)).digest('hex')
+  return hash('sha256', inOrderOfNames(JSON.parse(text), ['v', 'hash', ...unsealed]))
 }
 
-function inOrderOfNames(value: unknown): string {
+function inOrderOfNames(value: unknown, without?: readonly string[]): string {
+  if (typeof value === 'number' && Number.isFinite(value)) return String(value)
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
-  if (Array.isArray(value)) return `[${value.map(inOrderOfNames).join()}]`
+  if (Array.isArray(value)) return `[${value.map(item => inOrderOfNames(item)).join()}]`
   const fields = value as Record<string, unknown>
-  const names = Object.keys(fields).sort()
-  return `{${names.map(name => `${JSON.stringify(name)}:${inOrderOfNames(fields[name])}`).join()}}`
+  let text = ''
+  for (const name of Object.keys(fields).sort())
+    if (!without?.includes(name)) text += `${text && ','}${quoted(name)}:${inOrderOfNames(fields[name])}`
+  return `{${text}}`
 }
+
+const quoted = (name: string) => (/^\w*$/.test(name) ? `"${name}"` : JSON.stringify(name))

@@ -61,7 +61,7 @@ const auditNumbers: AuditRule<AuditTrailLink> = {
 
 /** The last numbers that had been issued when a record was written. */
 export function givenBy({ numbers }: AuditRecord): IssuedNumbers {
-  return { ...nothingGiven, ...numbers, invoice: numbers?.invoice ?? 0 }
+  return { order: numbers?.order ?? 0, receipt: numbers?.receipt ?? 0, invoice: numbers?.invoice ?? 0 }
 }
 
 /** The rules checked for each link as the records are read. */

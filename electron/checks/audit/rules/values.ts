@@ -12,16 +12,13 @@ export interface Raw {
 
 const unknownKey: AuditRule<Raw> = {
   name: 'unknown-key',
-  *findings({ key, decoded }) {
-    if (!decoded) yield { keys: [key], detail: coded.finding.unknownKind() }
-  },
+  findings: ({ key, decoded }) => (decoded ? [] : [{ keys: [key], detail: coded.finding.unknownKind() }]),
 }
 
 const unreadableValue: AuditRule<Raw> = {
   name: 'unreadable-value',
-  *findings({ key, decoded }) {
-    if (decoded && !decoded.ok) yield { keys: [key], detail: `${decoded.problem}: ${decoded.detail}` }
-  },
+  findings: ({ key, decoded }) =>
+    decoded && !decoded.ok ? [{ keys: [key], detail: `${decoded.problem}: ${decoded.detail}` }] : [],
 }
 
 /** The rules checked before a value is used. */
@@ -37,7 +34,8 @@ const keyForm: AuditRule<AggregateRecord> = {
     const last = parts.at(-1) ?? ''
     if (digits !== undefined && !(last.length === digits && /^\d+$/.test(last)))
       yield { keys: [key], detail: coded.finding.digitsWrong(last, digits) }
-    else if (kind.key(...parts) !== key)
+    // A key that needs no escaping has only one form.
+    else if (/[^\w.:-]/.test(key) && kind.key(...parts) !== key)
       yield { keys: [key], detail: coded.finding.otherForm(kind.key(...parts)) }
   },
 }
@@ -61,18 +59,18 @@ function endsByItself({ kind, value }: AggregateRecord): boolean {
 
 const permanentOnLease: AuditRule<AggregateRecord> = {
   name: 'permanent-on-lease',
-  *findings(read) {
-    if (read.leaseId !== undefined && !endsByItself(read))
-      yield { keys: [read.key], detail: coded.finding.onLease(read.leaseId) }
-  },
+  findings: read =>
+    read.leaseId !== undefined && !endsByItself(read)
+      ? [{ keys: [read.key], detail: coded.finding.onLease(read.leaseId) }]
+      : [],
 }
 
 const withoutLease: AuditRule<AggregateRecord> = {
   name: 'without-lease',
-  *findings(read) {
-    if (read.leaseId === undefined && endsByItself(read))
-      yield { keys: [read.key], detail: coded.finding.onNoLease() }
-  },
+  findings: read =>
+    read.leaseId === undefined && endsByItself(read)
+      ? [{ keys: [read.key], detail: coded.finding.onNoLease() }]
+      : [],
 }
 
 /** The rules checked for each value, whatever its kind. */

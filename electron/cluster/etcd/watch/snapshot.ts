@@ -1,3 +1,4 @@
+import { aheadOf } from '../ahead-of'
 import { ClusterFailure, type Connection, type KeyValue } from '../model'
 
 /** The cluster that a snapshot was read from, and the revision at which it was read. */
@@ -44,18 +45,4 @@ export async function takeSnapshot(
   if (!snapshot) throw new Error('A snapshot needs at least one prefix')
   await Promise.all((await others(snapshot)).map(readAll))
   return snapshot
-}
-
-/** Yields the same items, fetching the next while the caller handles the current one. */
-async function* aheadOf<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
-  const source = items[Symbol.asyncIterator]()
-  let coming = source.next()
-  for (;;) {
-    const item = await coming
-    if (item.done) return
-    coming = source.next()
-    // A caller that stops early never awaits this promise.
-    coming.catch(() => {})
-    yield item.value
-  }
 }

@@ -18,7 +18,11 @@ const configuration: Configuration = {
     '!**/*.{map,ts,mts,cts}',
     // The protobufjs browser bundles.
     '!node_modules/protobufjs/dist/**',
-    // Printed documents use only the wght-normal font files.
+    '!node_modules/bignumber.js/{doc/**,bignumber.mjs}',
+    // Only the command-line type generator of @grpc/proto-loader uses these.
+    '!node_modules/{yargs,yargs-parser,y18n,cliui,emoji-regex,color-convert}/**',
+    // Printed documents use only the wght-normal font files, and of each Noto Sans only its own script.
+    '!node_modules/@fontsource-variable/noto-sans-*/files/*-{latin,latin-ext,greek-ext,cyrillic-ext,math,symbols}-*',
     '!node_modules/@fontsource-variable/*/files/*-{italic,opsz-normal,standard-normal,wdth-normal}.woff2',
   ],
   // The operating system loads the native libraries and the icon itself, and cannot read them from an archive.

@@ -43,7 +43,8 @@ export default defineConfig({
           'backup-checker': resolve(root, 'electron/checks/audit/backup-checker.ts'),
           'backup-saver': resolve(root, 'electron/services/backups/backup-saver.ts'),
         },
-        output: { format: 'es' },
+        // Doc comments would add 2 MB to the package. Licence comments stay.
+        output: { format: 'es', comments: { jsdoc: false } },
       },
     },
   },

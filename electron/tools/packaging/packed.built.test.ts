@@ -67,7 +67,7 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
       program.toString('latin1', at, at + 8)
     expect([runAsNode, cookieEncryption, asarIntegrity, onlyAsar].join('')).toBe('1111')
     expect([nodeOptions, inspect, fileProtocol].join('')).toBe('000')
-    expect((await stat(installed('desktop/resources/app.asar'))).size).toBeLessThan(35e6)
+    expect((await stat(installed('desktop/resources/app.asar'))).size).toBeLessThan(30e6)
 
     const deb = async (...args: string[]) =>
       (await run('dpkg-deb', args, { cwd: folder, maxBuffer: 1e7 })).stdout

@@ -102,12 +102,6 @@ export const cancellingText: Catalogue['cancellingText'] = {
     money: 'Geld',
     state: 'Stand',
     payment: 'Zahlung',
-    method: 'Zahlart',
-    amount: 'Betrag',
-    currency: 'Währung',
-    paidAt: 'Bezahlt am',
-    card: 'Karte',
-    reference: 'Referenz',
   },
   states: {
     'has-tickets': 'Hat Tickets',

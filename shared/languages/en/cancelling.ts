@@ -107,12 +107,6 @@ export const cancellingText = {
     money: 'Refund',
     state: 'Status',
     payment: 'Payment',
-    method: 'Method',
-    amount: 'Amount',
-    currency: 'Currency',
-    paidAt: 'Paid on',
-    card: 'Card',
-    reference: 'Reference',
   },
   states: {
     'has-tickets': 'Has tickets',

@@ -18,7 +18,6 @@ export const maintenanceText: Catalogue['maintenanceText'] = {
   size: 'Knoten',
   cancel: 'Nicht jetzt',
   callOff: 'Abbrechen',
-  running: name => `${name}: läuft`,
   failed: name => `${name}: gescheitert`,
   room: (freed, used, quota, isRaised) =>
     `${[isRaised && 'Die Grenze wurde angehoben.', freed > 0 && `${bytes(freed)} wurden frei.`].filter(Boolean).join(' ') || 'Es gab nichts freizugeben.'} Die Daten des Hauses belegen ${bytes(used)}${quota ? ` von ${bytes(quota)}` : ''}.`,

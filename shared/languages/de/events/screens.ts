@@ -78,8 +78,6 @@ export const eventsText: Catalogue['eventsText'] = {
   areas: {
     title: 'Plätze',
     intro: 'Stehbereiche haben eine Zahl von Plätzen, Blöcke haben nummerierte Sitze.',
-    name: 'Stehbereich',
-    capacity: 'Plätze',
     nth: n => `Stehbereich ${n}`,
     capacityNth: n => `Plätze in Bereich ${n}`,
     claimed: claimed => `${count(claimed)} belegt`,

@@ -167,7 +167,6 @@ export const ordersText: Catalogue['ordersText'] = {
   money: 'Beträge',
   ticketsSum: tickets,
   total: 'Summe',
-  paid: 'Bezahlt',
   openSum: 'Noch zu zahlen',
   kept: 'Erlös',
   included: name => `inkl. ${name}`,

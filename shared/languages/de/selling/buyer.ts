@@ -13,7 +13,6 @@ export const buyerText: Catalogue['buyerText'] = {
   make: name => `Neuer Kunde „${name.length > 40 ? `${name.slice(0, 40)}…` : name}“`,
   nameFirst: 'Erst der Name, dann das Geld. Mit Esc verkaufen Sie ohne Namen.',
   newCustomer: 'Neuer Kunde',
-  name: 'Name',
   nameParts: { first: 'Vorname', last: 'Nachname oder ganzer Name' },
   nameMissing: 'Geben Sie den Namen ein.',
   email: 'E-Mail (optional)',

@@ -256,7 +256,6 @@ export const settingsText: Catalogue['settingsText'] = {
     keep: 'Behalten',
     renew: 'Neuen Schlüssel erstellen',
     renewWhy: 'Ohne neuen Schlüssel kann diese Kasse keine Tickets drucken.',
-    noKeys: 'Noch keine Tickets signiert',
   },
   pin: {
     title: 'Ihre PIN',

@@ -25,11 +25,9 @@ export const accessText: Catalogue['accessText'] = {
     namespace: 'Schlüsselpräfix',
     username: 'Benutzer',
     password: 'Passwort',
-    certificates: 'Zertifikate',
     authority: 'Zertifizierungsstelle der Knoten',
     certificate: 'Zertifikat dieser Kasse',
     key: 'Sein privater Schlüssel',
-    paste: 'Einfügen oder eine Datei wählen',
     choose: 'Datei wählen',
     plain:
       'Dieser Computer hat keinen Schlüsselbund: Passwort und Schlüssel liegen unverschlüsselt in einer Datei, die nur Sie lesen können.',

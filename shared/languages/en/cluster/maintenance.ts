@@ -28,7 +28,6 @@ export const maintenanceText = {
   size: 'Nodes',
   cancel: 'Not now',
   callOff: 'Cancel',
-  running: (name: string) => `${name}: in progress`,
   failed: (name: string) => `${name}: failed`,
   room: (freed: number, used: number, quota: number | undefined, isRaised = false) =>
     `${[isRaised && 'The quota was raised.', freed > 0 && `${bytes(freed)} was freed.`].filter(Boolean).join(' ') || 'There was no space to free.'} The venue’s data now uses ${bytes(used)}${quota ? ` of ${bytes(quota)}` : ''}.`,

@@ -81,8 +81,6 @@ export const eventsText = {
   areas: {
     title: 'Seating and standing',
     intro: 'Standing areas have a capacity, and sections have numbered seats.',
-    name: 'Standing area',
-    capacity: 'Capacity',
     nth: (n: number) => `Standing area ${n}`,
     capacityNth: (n: number) => `Capacity of area ${n}`,
     claimed: (claimed: number) => `${count(claimed)} in use`,

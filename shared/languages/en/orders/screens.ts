@@ -181,7 +181,6 @@ export const ordersText = {
   money: 'Payments',
   ticketsSum: (n: number) => tickets(n),
   total: 'Total',
-  paid: 'Paid',
   openSum: 'Still to pay',
   kept: 'Retained',
   included: (name: string) => `${name} included`,

@@ -12,7 +12,6 @@ export const buyerText = {
   make: (name: string) => `New customer “${name.length > 40 ? `${name.slice(0, 40)}…` : name}”`,
   nameFirst: 'Choose the season ticket holder before taking cash, or press Esc to sell without a name.',
   newCustomer: 'New customer',
-  name: 'Name',
   nameParts: { first: 'First name', last: 'Last name or full name' },
   nameMissing: 'Enter a name.',
   email: 'Email (optional)',

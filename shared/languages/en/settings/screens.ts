@@ -267,7 +267,6 @@ export const settingsText = {
     keep: 'Keep it',
     renew: 'Create a new key',
     renewWhy: 'This till cannot print tickets until it has a new key.',
-    noKeys: 'No tickets signed yet',
   },
 
   pin: {

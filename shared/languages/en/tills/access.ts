@@ -26,11 +26,9 @@ export const accessText = {
     namespace: 'Key prefix',
     username: 'User',
     password: 'Password',
-    certificates: 'Certificates',
     authority: 'CA certificate',
     certificate: 'Client certificate',
     key: 'Client private key',
-    paste: 'Paste it, or choose a file',
     choose: 'Choose a file',
     plain:
       'This computer has no keyring, so the password and key are stored unencrypted in a file that only you can read.',

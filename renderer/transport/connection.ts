@@ -5,13 +5,10 @@ import { callFailure, Disconnected } from './failures'
 import { ForeignTerminal, type NoContext, type OpenLine, type TransportConnection } from './line'
 import { aborted, pause } from './waiting'
 
-/**
- * `since` is in epoch milliseconds. `before` is true if the page has been connected before. `isForeign` is true if the
- * responding server is not this page's terminal.
- */
+/** `since` is in epoch milliseconds. `isForeign` is true if the responding server is not this page's terminal. */
 export type ConnectionState =
   | { status: 'connected' }
-  | { status: 'connecting'; since: number; before: boolean; isForeign: boolean }
+  | { status: 'connecting'; since: number; isForeign: boolean }
 
 const firstRetryMs = 200
 const longestRetryMs = 2_000
@@ -32,13 +29,8 @@ export interface TerminalConnection {
  * reject only with a `CallFailure`.
  */
 export function createConnection(open: OpenLine): TerminalConnection {
-  const connecting = (before: boolean): ConnectionState => ({
-    status: 'connecting',
-    since: Date.now(),
-    before,
-    isForeign: false,
-  })
-  const state = create<ConnectionState>(() => connecting(false))
+  const connecting = (): ConnectionState => ({ status: 'connecting', since: Date.now(), isForeign: false })
+  const state = create<ConnectionState>(connecting)
   const closed = new AbortController()
   let line: TransportConnection | undefined
 
@@ -60,7 +52,7 @@ export function createConnection(open: OpenLine): TerminalConnection {
         await aborted(AbortSignal.any([opened.broken, closed.signal]))
         opened.close()
         line = undefined
-        state.setState(connecting(true), true)
+        state.setState(connecting(), true)
       } catch (error) {
         // Other errors need no handling: the state already records the disconnection and when it began.
         sayWhoAnswers(error instanceof ForeignTerminal)

@@ -7,7 +7,7 @@ import { rpcAddress, takePageKey } from './page-key'
 import { overWebSocket } from './web-socket'
 
 export type { ConnectionState, Greet } from './connection'
-export { type CallFailure, Disconnected, isCallFailure, TerminalFault } from './failures'
+export { Disconnected, isCallFailure, TerminalFault } from './failures'
 export { pause } from './waiting'
 
 let way: OpenLine | undefined

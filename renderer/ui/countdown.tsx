@@ -23,21 +23,13 @@ const radius = 6.5
 const girth = 2 * Math.PI * radius
 
 /** The remaining time as a ring, for use beside its text. Amber under two minutes, red under thirty seconds. */
-export function CountdownRing({
-  leftMs,
-  totalMs,
-  size = 18,
-}: {
-  leftMs: number
-  totalMs: number
-  size?: number
-}) {
+export function CountdownRing({ leftMs, totalMs }: { leftMs: number; totalMs: number }) {
   const share = totalMs > 0 ? Math.min(1, leftMs / totalMs) : 0
   const tone = leftMs < 30_000 ? 'text-danger-fill' : leftMs < 120_000 ? 'text-warn-fill' : 'text-accent-fill'
   return (
     <svg
-      width={size}
-      height={size}
+      width={18}
+      height={18}
       viewBox="0 0 18 18"
       aria-hidden="true"
       className={classes('shrink-0 -rotate-90', tone)}

@@ -1,18 +1,6 @@
 import { formatMoney } from './text'
 
-/** An amount, never broken over two lines. `short` drops decimals that are zero. */
-export function Money({
-  minor,
-  currency,
-  short = false,
-}: {
-  minor: number
-  currency: string
-  short?: boolean
-}) {
-  return (
-    <span className="figures whitespace-nowrap">
-      {formatMoney(minor, currency, short ? 'short' : 'full')}
-    </span>
-  )
+/** An amount, never broken over two lines. */
+export function Money({ minor, currency }: { minor: number; currency: string }) {
+  return <span className="figures whitespace-nowrap">{formatMoney(minor, currency)}</span>
 }

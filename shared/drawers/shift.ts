@@ -55,7 +55,6 @@ export const spotCount = z.looseObject({
   cashMinor: amountMinor,
   differenceMinor: z.number().int(),
 })
-export type SpotCount = z.infer<typeof spotCount>
 
 /** `open`: its tray is in a till. `paused`: the tray is out, but can be put back. `counting`: it can no longer sell. */
 const shiftState = z.enum(['open', 'paused', 'counting'])

@@ -54,7 +54,6 @@ export const ticketTypeWords = z.strictObject({
   note: z.string().trim().max(160),
   validOn: z.array(instant).max(62).optional(),
 })
-export type TicketTypeWords = z.infer<typeof ticketTypeWords>
 
 /** A complete event, before it has an id. */
 export const newEvent = z.strictObject({

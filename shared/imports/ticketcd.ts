@@ -31,7 +31,6 @@ const shopTrial = z.looseObject({
   events: z.array(z.looseObject({ name: z.string(), start: instant })),
   questions: z.array(z.looseObject({ id: shopQuestion, line: z.number(), key: z.string() })),
 })
-export type ShopImportPreview = z.infer<typeof shopTrial>
 
 /** An import of TickETCD data, started from the page or the command line. */
 export const shopRecord = z.looseObject({

@@ -4,7 +4,6 @@ import { instant } from '../events/event'
 
 /** In ascending order of severity. */
 export const logLevel = z.enum(['info', 'warn', 'error'])
-export type LogLevel = z.infer<typeof logLevel>
 
 /** How many lines a till sends, and how many the page shows. */
 export const logLinesAtMost = 300

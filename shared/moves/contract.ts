@@ -47,7 +47,6 @@ const effects = z.looseObject({
 export type MoveEffects = z.infer<typeof effects>
 
 const proposal = z.looseObject({ seats: z.array(namedPlace), isEqual: z.boolean(), isTogether: z.boolean() })
-export type MoveProposal = z.infer<typeof proposal>
 
 /** `chosen` is an index into `proposals`, and is absent if no seats are left for the party. */
 const party = z.looseObject({

@@ -16,7 +16,6 @@ export const invoiceBuyer = z.looseObject({
   /** The buyer's own reference for the invoice, such as an order number or department. */
   reference: z.string().min(1).max(80).optional(),
 })
-export type InvoiceBuyer = z.infer<typeof invoiceBuyer>
 
 /**
  * An order's invoice. Until it is paid, no money counts as received and the order is `reserved`. The places are never

@@ -4,7 +4,6 @@ import { id } from '../base/ids'
 import { mailAddress } from '../base/mail-address'
 import { reads, writes } from '../contract/procedure'
 import { refusing } from '../contract/refusals'
-import { instant } from '../events/event'
 import { stripeMode, stripeTrouble } from '../stripe/stripe'
 import { paymentAlert, paymentRequest, queuedRefund } from './payments'
 
@@ -14,9 +13,6 @@ const state = z.looseObject({
   hasKey: z.boolean(),
   /** Why payments and refunds are not being completed. `no-key` means that no running till has the key. */
   trouble: stripeTrouble.optional(),
-  /** The refund queue and payment links wait until the recovery after a restore has finished. */
-  isRecovering: z.boolean(),
-  checkedAt: instant.optional(),
   links: z.array(paymentRequest),
   refunds: z.array(queuedRefund),
   /** The alerts that no manager has dismissed. */

@@ -23,7 +23,6 @@ async function refuseNewerFolder(dataDir: string): Promise<void> {
 }
 
 export {
-  type AccessInUse,
   accessBeforeRestore,
   accessInUse,
   putAccessAside,

@@ -1,4 +1,4 @@
-export { type Aggregate, type Decoded, type DecodeProblem, versionOf } from './aggregate'
+export { type Aggregate, type Decoded, versionOf } from './aggregate'
 export type { StoredCall } from './api'
 export { rememberedForMs } from './api'
 export type { KioskCollection } from './audience'

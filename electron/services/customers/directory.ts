@@ -31,7 +31,6 @@ const doublesShown = 3
 export interface Directory {
   /** Resolves when all customers have been read. */
   readonly ready: Promise<void>
-  readonly size: number
   /** The customers whose name, email, phone number or username matches the text. */
   find(text: string, limit: number): BuyerName[]
   /** Like `find`, but an empty text matches everyone. `total` includes matches beyond the limit. */
@@ -141,9 +140,6 @@ export function openDirectory({ connection, log }: { connection: Connection; log
   })
   return {
     ready: whole,
-    get size() {
-      return entries.size
-    },
     find: (text, limit) => (text.trim() === '' ? [] : list(text, limit).customers),
     list,
     alike,

@@ -11,8 +11,6 @@ import { cashier, cashierName, type DemoDesk } from './desk'
 import { closeShifts, shiftsOf } from './shift'
 import { type DemoPace, usualPace, work } from './work'
 
-export type { DemoDesk } from './desk'
-
 /** The demo's simulated second cashier. She is always off at start-up. */
 export interface SecondCashier extends Service<'secondCashier', 'turn'> {
   /** The cashier's state. She favours `eventInView` until the `left` signal aborts. @throws Refusal `DEMONSTRATION_ONLY` */

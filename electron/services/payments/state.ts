@@ -5,24 +5,22 @@ import { keyspace } from '../../data/keyspace'
 import { keptOf, settingOf, toldState } from '../../data/replica'
 import { keyHolders, stripeModeOf } from '../stripe'
 import { doneOf } from './batches'
-import { isRecovering, type PaymentParts } from './parts'
+import type { PaymentParts } from './parts'
 
-const { paymentRequest, queuedRefund, paymentAlert, refundBatch, era, config } = keyspace
-const shown = [paymentRequest, queuedRefund, paymentAlert, refundBatch, era, config.stripe]
+const { paymentRequest, queuedRefund, paymentAlert, refundBatch, config } = keyspace
+const shown = [paymentRequest, queuedRefund, paymentAlert, refundBatch, config.stripe]
 /** A batch changes the state many times a second. */
 const pauseMs = 100
 
 function stateOf({ replica, stripe }: PaymentParts): PaymentsState {
   const { state } = replica
   const mode = stripeModeOf(state)
-  const { trouble, checkedAt } = settingOf(state, 'stripeStatus') ?? {}
+  const { trouble } = settingOf(state, 'stripeStatus') ?? {}
   const hasKey = stripe.hasKey()
   return {
     mode,
     hasKey,
     trouble: mode && (hasKey || keyHolders(state).length > 0 ? trouble : 'no-key'),
-    isRecovering: isRecovering(replica),
-    checkedAt,
     links: [...keptOf(state, paymentRequest).values()].filter(({ checkout }) => !checkout),
     refunds: [...keptOf(state, queuedRefund).values()],
     alerts: [...keptOf(state, paymentAlert).values()].filter(({ dismissed }) => !dismissed),

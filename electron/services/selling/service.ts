@@ -29,8 +29,6 @@ import type { Seller } from './seller'
 import { createOverdue, type Overdue, placesAt } from './time/overdue'
 import { reserveOffer, type WaitingListOffer } from './waiting/reserve'
 
-export type { Seller } from './seller'
-
 /** A terminal's selling operations. Refusals and cluster failures are thrown; the router turns them into messages. */
 export interface SellingService extends Omit<Holding, 'hold'>, Repricing, SalesService, OrderChanges {
   /** Holds places in a basket. Releases overdue reservations if needed, and reports each to `onReleased`. */

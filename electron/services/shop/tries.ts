@@ -3,8 +3,6 @@ import type { Clock } from '../../platform/clock'
 
 const namesAtMost = 50_000
 
-export type Tries = ReturnType<typeof createTries>
-
 /** Allows each name, such as a network address, `atMost` tries in a period. The counts expire, and their number is bounded. */
 export function createTries(clock: Pick<Clock, 'monotonic'>, atMost: number, periodMs: number) {
   /** The oldest first. */

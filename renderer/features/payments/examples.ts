@@ -4,7 +4,6 @@ import type { QueuedRefund } from '#shared/payments/payments'
 /** The state of a venue that has not set up Stripe. */
 export const noPayments: PaymentsState = {
   hasKey: false,
-  isRecovering: false,
   links: [],
   refunds: [],
   alerts: [],

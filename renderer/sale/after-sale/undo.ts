@@ -85,4 +85,3 @@ export function createUndoing({ till, orders, outcomes, askApproval, onRefused }
     },
   }
 }
-export type Undoing = ReturnType<typeof createUndoing>

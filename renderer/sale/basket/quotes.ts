@@ -80,4 +80,3 @@ export function createQuoting({ till, quotes, selling, basket, onUnusable }: Quo
     },
   }
 }
-export type Quoting = ReturnType<typeof createQuoting>

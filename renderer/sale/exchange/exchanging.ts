@@ -254,7 +254,6 @@ export function createExchanging(options: ExchangingOptions) {
     },
   }
 }
-export type Exchanging = ReturnType<typeof createExchanging>
 
 /** Reads a completed exchange's change or refund from its order. */
 function exchangedOf(

@@ -202,4 +202,3 @@ export function createDevicePayments({ till, orders, device, notify, outcomes }:
     },
   }
 }
-export type DevicePayments = ReturnType<typeof createDevicePayments>

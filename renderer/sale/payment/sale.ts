@@ -18,7 +18,6 @@ import type { DevicePayment, DeviceResolution } from './device-payment'
 
 /** How a customer pays for places, or keeps them without paying yet. */
 export const way = z.enum(['cash', 'card', 'split', 'gift', 'own', 'reserve', 'invoice'])
-export type CheckoutMethod = z.infer<typeof way>
 
 /** A payment attempt, with the data needed to report its outcome even after a reload. `basketId` is absent if nothing was held. */
 export const attempt = z.object({

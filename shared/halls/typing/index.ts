@@ -38,8 +38,6 @@ function withoutMissing(rows: readonly PlanRow[], missing: TypedSection['missing
   return { rows: kept.filter(({ seats }) => seats.length > 0), obstacles }
 }
 
-export type { LineProblem } from './reading'
-
 /** The gap between two areas, and between the stage and the first row, in seat widths. */
 const gap = 3.5
 /** The gap between two side-by-side sections, allowing for both sets of row labels. */

@@ -3,7 +3,6 @@ import type { MonitoredNode } from './node'
 import { type Naming, NodeBook } from './nodes'
 import { type Quorum, watchQuorum } from './quorum'
 
-export type { NodePerformance } from './pace'
 export type { MonitoredNode, Quorum }
 
 /** The cluster's health as this terminal sees it, kept current while the terminal runs. */

@@ -1,16 +1,9 @@
 /** The embedded cluster: obtains an etcd binary and runs three nodes on this computer. */
 
 export { LocalClusterFailure, type LocalClusterReason } from './failure'
-export { type LocalNodeCopy, nodeCopies } from './found-nodes'
-export {
-  dismissNode,
-  hasStrays,
-  joinNode,
-  type MembershipStep,
-  replaceLeftOut,
-  resizeCluster,
-} from './membership'
-export { type ObtainOptions, obtainEtcd } from './obtain'
+export { nodeCopies } from './found-nodes'
+export { dismissNode, hasStrays, joinNode, replaceLeftOut, resizeCluster } from './membership'
+export { obtainEtcd } from './obtain'
 export type { EtcdBinary } from './obtain/binary'
 export { drawPorts } from './ports'
 export { type RestartableCluster, startRestartable } from './restartable'
@@ -21,4 +14,3 @@ export {
   startLocalCluster,
 } from './start-cluster'
 export type { NodeEvent } from './supervisor-protocol'
-export type { NodeData } from './who-starts'

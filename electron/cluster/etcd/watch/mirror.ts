@@ -40,8 +40,6 @@ export interface MirrorState {
   since: Date
   /** Everything up to this revision has been delivered; 0 before the first snapshot. */
   revision: number
-  /** When the watch last received a response. An idle watch receives nothing, so keep a heartbeat key under the prefix. */
-  lastResponseAt: Date | undefined
   endpoint: string | undefined
 }
 
@@ -65,7 +63,6 @@ export function mirror(options: MirrorOptions): Mirror {
     phase: 'snapshot',
     since: new Date(),
     revision: 0,
-    lastResponseAt: undefined,
     endpoint: undefined,
   }
 
@@ -121,7 +118,7 @@ export function mirror(options: MirrorOptions): Mirror {
         onOpen: endpoint => update({ endpoint }),
         onResponse: response => {
           deliver(response.changes)
-          update({ phase: 'live', lastResponseAt: new Date() })
+          update({ phase: 'live' })
         },
       })
       if (ended.next === 'nothing') throw new ClusterFailure('unavailable', ended.why, 'closed')

@@ -18,8 +18,6 @@ export interface Invite {
   isShown: boolean
 }
 
-export type AgentInvitations = ReturnType<typeof keepInvitations>
-
 /** Each code admits one computer to the roster. */
 export function keepInvitations({ identity, memory, sight, log }: NodeAgentDependencies) {
   const open = new Map<string, Invite & { code: string; until: string }>()

@@ -29,8 +29,6 @@ export interface SuccessionTrigger {
   seen?: number | undefined
 }
 
-export type Succession = ReturnType<typeof succession>
-
 /** Starts the venue's next generation on this computer. Nothing takes effect until the roster is written to disk. */
 export function succession(parts: NodeAgentDependencies & { etcd(): Promise<EtcdBinary> }, node: OwnNode) {
   const { identity, memory, folder, sight, log } = parts

@@ -8,8 +8,6 @@ const stillSoldMinutes = 30
 
 /** Converts the programme's relative times ("the second Thursday, half past seven") into instants. */
 export interface Calendar {
-  /** The day the programme opens, in the venue's time zone. */
-  readonly firstDay: Temporal.PlainDate
   instantOf(when: DemoSchedule): Temporal.Instant
   /** The box office's opening time on the day that is `days` after the first day. `days` can be negative. */
   boxOfficeOpens(days: number): Temporal.Instant
@@ -38,6 +36,7 @@ export function programmeCalendar(options: {
     .flatMap(when => ('day' in when && when.day === 0 ? [when.at] : []))
     .reduce((latest, at) => (at > latest ? at : latest), '00:00')
   const lastSale = local(today, lastTime).add({ minutes: stillSoldMinutes })
+  /** The day the programme opens, in the venue's time zone. */
   const firstDay = Temporal.Instant.compare(now, lastSale) < 0 ? today : today.add({ days: 1 })
   const free = firstDay.add({ days: 2 })
 
@@ -50,7 +49,6 @@ export function programmeCalendar(options: {
   }
 
   return {
-    firstDay,
     instantOf(when) {
       if ('day' in when) return local(firstDay.add({ days: when.day }), when.at)
       const ahead = (weekdays.indexOf(when.weekday) + 1 - free.dayOfWeek + 7) % 7

@@ -1,2 +1,2 @@
 export { demoIn } from './editions'
-export { type DemoOutcome, loadDemo } from './load'
+export { loadDemo } from './load'

@@ -48,7 +48,7 @@ import {
 } from './stripe-payments'
 import type { CollectionTender } from './tenders'
 
-export type { CollectionTender, RefundMethod } from './tenders'
+export type { RefundMethod } from './tenders'
 
 type ServedOtherwise =
   | 'get'

@@ -9,8 +9,6 @@ import { serve } from './server'
 import { openWorld } from './state'
 import { cancelAtReader, present, presentUnconfirmed } from './terminal'
 
-export type { Intent, Link, Reader, Refund, Session } from './objects'
-
 export interface StandInOptions {
   now?: () => number
   /** The country of every account, `GB` by default. It decides the currency unless that is given. */

@@ -2,7 +2,6 @@
 import { afterAll, beforeAll, describe, inject } from 'vitest'
 import { Windows } from './windows'
 
-export type { ProgramExit, WineProgram } from './program'
 export { startTill, type WineTill } from './till'
 export { Windows }
 

@@ -1,4 +1,5 @@
 import { newUser } from '#shared/users/session-contract'
+import { problemsIn } from './problems-in'
 import { accountText } from './text/later'
 import { textProblem } from './text-problem'
 
@@ -14,12 +15,11 @@ const { problems: say } = accountText
 
 /** The draft's problems, keyed by field name. A form uses the same names, so that `focusProblem` can find the fields. */
 export function accountProblems({ name, username, password }: AccountDraft): Partial<AccountDraft> {
-  const found = {
+  return problemsIn({
     name: isBlank(name) ? say.nameMissing : textProblem(shape.name, name, say),
     username: isBlank(username) ? say.usernameMissing : textProblem(shape.username, username, say),
     password: passwordProblem(password),
-  }
-  return Object.fromEntries(Object.entries(found).filter(([, problem]) => problem))
+  })
 }
 
 /** The problem with a new password, if any. Spaces count like any other character. */

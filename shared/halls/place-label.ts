@@ -15,3 +15,15 @@ export function seatOf(placeLabel: string): { row: string; seat: string } | unde
 
 /** Sorts place labels so that seat 9 comes before seat 10. */
 export const byLabel = new Intl.Collator('en', { numeric: true }).compare
+
+/** The labels of some seats, by area and then by row. A standing area has no rows. */
+export function seatsByArea(places: readonly { areaName: string; placeLabel: string }[]) {
+  const areas = new Map<string, Map<string, string[]>>()
+  for (const { areaName, placeLabel } of places) {
+    const rows = areas.get(areaName) ?? new Map<string, string[]>()
+    areas.set(areaName, rows)
+    const seat = seatOf(placeLabel)
+    if (seat) rows.set(seat.row, [...(rows.get(seat.row) ?? []), seat.seat])
+  }
+  return areas
+}

@@ -1,3 +1,4 @@
+import { groupsOf } from '#shared/base/groups'
 import type { Compare } from '../../cluster/etcd/model'
 import { readEach } from '../../cluster/etcd/read-keys'
 import { unchanged } from '../../cluster/etcd/txn'
@@ -63,10 +64,10 @@ export function followOpenOrders({ connection, replica }: Uses<'connection' | 'r
     },
     async look(nowMs: number): Promise<void> {
       await catchUp()
-      const byBuyer = new Map<string, Reminder[]>()
-      for (const own of [...open.values()].flat())
-        if (!own.isTold && own.lapsesMs > nowMs && own.dueMs <= nowMs + gatheredMs)
-          byBuyer.set(own.buyer, [...(byBuyer.get(own.buyer) ?? []), own])
+      const untold = [...open.values()]
+        .flat()
+        .filter(own => !own.isTold && own.lapsesMs > nowMs && own.dueMs <= nowMs + gatheredMs)
+      const byBuyer = groupsOf(untold, own => own.buyer)
       await forAll(byBuyer, async ([buyer, near]) => {
         const due = near.filter(order => isDue(replica.state, order, nowMs))
         const goesAlong = ({ news: { is } }: Reminder) =>

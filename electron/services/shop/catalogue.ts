@@ -1,3 +1,4 @@
+import { groupsOf } from '#shared/base/groups'
 import { venueAddress } from '#shared/base/postal-address'
 import { type Event, type Price, type TicketType, whyNotOnSale } from '#shared/events/event'
 import { lowestFullMinor } from '#shared/events/outsider-prices'
@@ -112,15 +113,11 @@ export function createCatalogue(parts: ShopParts) {
 
   const productions = (code: AccessCode | undefined) =>
     cached('programme', code, () => {
-      const byProduction = new Map<string, [Event, ...Event[]]>()
       const events = [...replica.state.inventories.values()].flatMap(
         one => listedEvent(one, clock.now()) ?? [],
       )
-      for (const event of events.sort((a, b) => Date.parse(a.start) - Date.parse(b.start)))
-        byProduction.set(productionOf(event), [...(byProduction.get(productionOf(event)) ?? []), event] as [
-          Event,
-          ...Event[],
-        ])
+      events.sort((a, b) => Date.parse(a.start) - Date.parse(b.start))
+      const byProduction = groupsOf(events, productionOf) as Map<string, [Event, ...Event[]]>
       const pictures = new Map(Object.entries(settingOf(replica.state, 'branding')?.pictures ?? {}))
       return [...byProduction].map(([productionId, dates]): ShopProduction & { description: string } => {
         const name = usualName(dates)

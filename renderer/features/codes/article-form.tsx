@@ -10,6 +10,7 @@ import { Card } from '../../ui/card'
 import { FailureCallout } from '../../ui/failure-callout'
 import { TextField } from '../../ui/field'
 import { MoneyField } from '../../ui/money-field'
+import { problemsIn } from '../../ui/problems-in'
 import { amountText, count } from '../../ui/text'
 import { codesText, settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
@@ -112,11 +113,10 @@ function articleOf(
 
 function problemsOf({ name, price, rate, taxName }: MerchandiseDraft, currency: string): FormProblems {
   const isTaxed = rate.trim() !== ''
-  const found = {
+  return problemsIn({
     name: textProblem(article.shape.name, name, say),
     price: !typedPrice(price.trim(), currency) && codesText.problems.amount,
     rate: isTaxed && typedBasisPoints(rate) === undefined && say.rate,
     taxName: isTaxed && textProblem(article.shape.name, taxName, say),
-  }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
+  })
 }

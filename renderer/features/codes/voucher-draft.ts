@@ -5,6 +5,7 @@ import { type VoucherSettings, type VoucherView, voucherSettings } from '#shared
 import { drawCode } from '../../ui/draw-code'
 import { momentProblem } from '../../ui/moment-problem'
 import { typedCount } from '../../ui/number-field'
+import { problemsIn } from '../../ui/problems-in'
 import { amountText, count } from '../../ui/text'
 import { codesText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
@@ -74,7 +75,7 @@ export function voucherProblems(
   const uses = typedCount(maxUses)
   const [begins, ends] = [instantAt(from, timeZone), instantAt(until, timeZone)]
   const minor = typedMinor(figure.trim(), currency)
-  const found = {
+  return problemsIn({
     code: code.trim() === '' ? problem.missing : id.safeParse(code.trim()).success ? undefined : problem.code,
     name: textProblem(voucherSettings.shape.name, name, problem),
     figure:
@@ -93,11 +94,7 @@ export function voucherProblems(
       (ends !== undefined &&
         (begins !== undefined && ends <= begins ? problem.window : ends <= madeAtMs && problem.past)),
     events: !isForAll && eventIds.length === 0 && problem.events,
-  }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as Record<
-    string,
-    string
-  >
+  })
 }
 
 /** Converts a draft that passes `voucherProblems` into a voucher's settings. */

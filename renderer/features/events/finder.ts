@@ -1,5 +1,6 @@
 import { daysNamed } from '#shared/base/day-words'
 import { answersTo } from '#shared/base/folded'
+import { groupsOf } from '#shared/base/groups'
 import { productionOf } from '#shared/events/production-of'
 import { timeZoneNow } from '../../stores/terminal'
 import { terminal } from '../../transport'
@@ -9,7 +10,6 @@ import { productionPath, productionReportPath } from '../../ui/paths'
 import { productionText as text } from '../../ui/text/later'
 import { dateOrder } from '../../ui/typed-moment'
 import { layoutPath } from '../halls/paths'
-import { groupedBy } from './production/grouped'
 
 /**
  * Finds the plans of matching halls, and the pages and reports of matching productions. Past productions are included
@@ -26,7 +26,7 @@ export async function findInProgramme(typed: string): Promise<SearchResult[]> {
   // The list also matches on location, type or date alone, so filter its results by name.
   const withoutDate = daysNamed(typed, venueNow(), timeZoneNow(), dateOrder)?.rest || typed
   const named = [...coming, ...past.filter(({ name }) => answersTo(withoutDate, name))]
-  const productions = [...groupedBy(named, productionOf)].flatMap(([id, [next]]) => {
+  const productions = [...groupsOf(named, productionOf)].flatMap(([id, [next]]) => {
     if (!next) return []
     const run = {
       title: next.name,

@@ -1,5 +1,5 @@
 import { Refusal } from '#shared/contract/refusals'
-import { seatOf } from '#shared/halls/place-label'
+import { seatsByArea } from '#shared/halls/place-label'
 import type { MoveEffects } from '#shared/moves/contract'
 import type { NamedPlace } from '#shared/orders/order'
 import { named, placeText } from '../../ui/text'
@@ -15,13 +15,7 @@ export function seatsText(
   { within, inLines = false }: { within?: string | undefined; inLines?: boolean } = {},
 ): string {
   const [afterArea, between] = inLines ? ['\n', '\n'] : [', ', ' · ']
-  const areas = new Map<string, Map<string, string[]>>()
-  for (const { areaName, placeLabel } of places) {
-    const rows = areas.get(areaName) ?? new Map<string, string[]>()
-    const { row, seat } = seatOf(placeLabel) ?? {}
-    if (row !== undefined && seat !== undefined) rows.set(row, [...(rows.get(row) ?? []), seat])
-    areas.set(areaName, rows)
-  }
+  const areas = seatsByArea(places)
   const texts = [...areas].map(([areaName, rows]) => {
     const inRows = [...rows].map(([row, labels]) => placeText.inRow(row, labelsText(labels), labels.length))
     const isImplied = areaName === within && areas.size === 1 && rows.size > 0

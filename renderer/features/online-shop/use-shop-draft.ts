@@ -1,5 +1,6 @@
 import type { ShopSettings } from '#shared/shop/settings'
 import { terminal } from '../../transport'
+import { problemsIn } from '../../ui/problems-in'
 import { useAction } from '../../ui/use-action'
 import type { FormProblems } from '../../ui/use-form'
 import { useDraft } from '../settings/parts/use-draft'
@@ -24,8 +25,7 @@ export function useShopDraft<Draft>(
     })
     forget()
   })
-  const findProblems = () =>
-    Object.fromEntries(Object.entries(problemsOf(draft)).filter(([, sentence]) => sentence)) as FormProblems
+  const findProblems = () => problemsIn(problemsOf(draft))
   const field = <Name extends keyof Draft & string>(name: Name, problems: FormProblems) => ({
     name,
     value: draft[name],

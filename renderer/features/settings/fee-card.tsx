@@ -5,12 +5,13 @@ import { terminal } from '../../transport'
 import { CheckBox } from '../../ui/check-box'
 import { TextField } from '../../ui/field'
 import { MoneyField } from '../../ui/money-field'
+import { problemsIn } from '../../ui/problems-in'
 import { amountText } from '../../ui/text'
 import { settingsText } from '../../ui/text/later'
 import { textProblem } from '../../ui/text-problem'
 import { useAction } from '../../ui/use-action'
 import { SettingsCard } from './parts/settings-card'
-import { found, includedTaxOf, includedTaxProblems, taxKindOf, typedIncludedTax } from './parts/tax-draft'
+import { includedTaxOf, includedTaxProblems, taxKindOf, typedIncludedTax } from './parts/tax-draft'
 import { useDraft } from './parts/use-draft'
 import type { SellingCardProps } from './parts/use-settings'
 
@@ -43,7 +44,7 @@ function feeOf(draft: FeeDraft, currency: string): SellingSettings['fee'] {
 
 const problemsOf = (draft: FeeDraft, currency: string) =>
   draft.hasFee
-    ? found({
+    ? problemsIn({
         feeName: textProblem(sellingSettings.shape.fee.unwrap().shape.name, draft.feeName, say),
         fee: typedPrice(draft.fee.trim(), currency)
           ? draft.channels.length === 0 && text.noChannel

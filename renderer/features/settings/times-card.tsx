@@ -1,6 +1,7 @@
 import type { SellingSettings } from '#shared/settings/contract'
 import { terminal } from '../../transport'
 import { NumberField, typedCount } from '../../ui/number-field'
+import { problemsIn } from '../../ui/problems-in'
 import { settingsText } from '../../ui/text/later'
 import { hoursText, minutesText, typedHours, typedMinutes } from '../../ui/typed-numbers'
 import { useAction } from '../../ui/use-action'
@@ -79,12 +80,11 @@ export function TimesCard({ now, onSaved }: SellingCardProps) {
 
 function problemsOf({ hold, extensions, aside, voidWithin, correctWithin }: TimeLimitsDraft): FormProblems {
   const often = typedCount(extensions)
-  const found = {
+  return problemsIn({
     hold: typedMinutes(hold, aDay) === undefined && say.minutes,
     extensions: (often === undefined || often > 100) && say.times,
     aside: typedMinutes(aside, aDay) === undefined && say.minutes,
     voidWithin: typedMinutes(voidWithin, upToADay) === undefined && say.voidMinutes,
     correctWithin: typedHours(correctWithin, upToAMonth) === undefined && say.hours,
-  }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
+  })
 }

@@ -12,6 +12,7 @@ import { Callout } from '../../ui/banner'
 import { CurrencySelect } from '../../ui/currency-select'
 import { timeOfDay } from '../../ui/dates'
 import { TextField } from '../../ui/field'
+import { problemsIn } from '../../ui/problems-in'
 import { Select } from '../../ui/select'
 import { SuggestField } from '../../ui/suggest-field'
 import { format } from '../../ui/text'
@@ -165,7 +166,7 @@ function ShiftedTimes({ from, to }: Record<'from' | 'to', string>) {
 function problemsOf(venue: VenueSettings): FormProblems {
   const { name, city, state = '', postalCode, address, paperNote, accent, timeZone } = venue
   const { shape } = venueSettings
-  const found = {
+  return problemsIn({
     name: textProblem(shape.name, name, say),
     city: textProblem(shape.city, city, say),
     state: textProblem(shape.state, state, say),
@@ -174,6 +175,5 @@ function problemsOf(venue: VenueSettings): FormProblems {
     paperNote: textProblem(shape.paperNote, paperNote, say),
     accent: !shape.accent.safeParse(accent).success && say.accent,
     timeZone: !timeZone && say.zone,
-  }
-  return Object.fromEntries(Object.entries(found).filter(([, sentence]) => sentence)) as FormProblems
+  })
 }

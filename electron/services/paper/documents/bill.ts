@@ -1,3 +1,4 @@
+import { groupsOf } from '#shared/base/groups'
 import { addressFormFor, addressLines } from '#shared/base/postal-address'
 import { taxNumberName } from '#shared/base/region'
 import { goodsRows, hasDonation, leftAsDonationMinor } from '#shared/codes/goods'
@@ -253,7 +254,6 @@ export function common(order: Order, venue: DocumentVenue) {
 
 function itemsOf(order: Order, venue: DocumentVenue): BillItem[] {
   const { text, formatMoney, named, shortDate, timeOfDay } = wordingOf(venue)
-  const kinds = new Map<string, TicketLine[]>()
   // An invoice stays as it was issued.
   const kept = new Set(hasValidTickets(order) && !order.invoice ? keptLines(order) : order.lines)
   const hasSeveralRates = new Set(order.lines.map(line => rateOn(line, order))).size > 1
@@ -261,9 +261,10 @@ function itemsOf(order: Order, venue: DocumentVenue): BillItem[] {
   const whole = [...kept].filter(
     line => !hasSeveralRates && seasonTicketOf([...kept], line).length === line.season?.dates,
   )
-  for (const line of inListOrder(order.lines).filter(line => !whole.includes(line))) {
+  const others = inListOrder(order.lines).filter(line => !whole.includes(line))
+  const kinds = groupsOf(others, line => {
     const { eventId, ticketType, priceType, priceMinor } = line
-    const kind = [
+    return [
       eventId,
       ticketType,
       priceType,
@@ -272,8 +273,7 @@ function itemsOf(order: Order, venue: DocumentVenue): BillItem[] {
       kept.has(line),
       line.season?.packageId,
     ].join(' ')
-    kinds.set(kind, [...(kinds.get(kind) ?? []), line])
-  }
+  })
   const singles = [...kinds.values()].flatMap(lines => {
     const [first] = lines
     if (!first) return []

@@ -1,4 +1,4 @@
-import { byLabel, seatOf } from '#shared/halls/place-label'
+import { byLabel, seatsByArea } from '#shared/halls/place-label'
 import type { TicketLine } from '#shared/orders/order'
 import type { DocumentVenue } from './venue'
 import { wordingOf } from './wording'
@@ -9,14 +9,7 @@ export function whereabouts(
   venue: DocumentVenue,
 ): string {
   const { text, named } = wordingOf(venue)
-  const areas = new Map<string, Map<string, string[]>>()
-  for (const { areaName, placeLabel } of lines) {
-    const rows = areas.get(areaName) ?? new Map<string, string[]>()
-    areas.set(areaName, rows)
-    const seat = seatOf(placeLabel)
-    if (seat) rows.set(seat.row, [...(rows.get(seat.row) ?? []), seat.seat])
-  }
-  return [...areas]
+  return [...seatsByArea(lines)]
     .map(([areaName, rows]) => {
       const told = [...rows].map(([row, seats]) => text.rowSeats(row, seats.toSorted(byLabel).join(', ')))
       return told.length > 0 ? `${named(areaName)}, ${told.join(' · ')}` : named(areaName)

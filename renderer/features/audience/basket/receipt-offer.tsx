@@ -1,11 +1,12 @@
 import { Mail, ReceiptText } from 'lucide-react'
 import { useState } from 'react'
 import type { ReceiptWay } from '#shared/audience/contract'
+import { problemsIn } from '../../../ui/problems-in'
 import { useAction } from '../../../ui/use-action'
 import { useForm } from '../../../ui/use-form'
 import { emailField, emailProblem } from '../account/fields'
 import { Key } from '../parts/controls'
-import { Field, Form, problemsIn } from '../parts/form'
+import { Field, Form } from '../parts/form'
 import { boxOffice, tellFailure } from '../state/visit'
 import { text } from '../words'
 

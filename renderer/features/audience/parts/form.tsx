@@ -91,7 +91,3 @@ export const Columns = ({ children }: { children: ReactNode }) => (
     {children}
   </div>
 )
-
-/** Filters out the fields that have no error. */
-export const problemsIn = (found: Record<string, string | false | undefined>) =>
-  Object.fromEntries(Object.entries(found).filter(([, problem]) => problem)) as Record<string, string>

@@ -1,9 +1,9 @@
+import { groupsOf } from '#shared/base/groups'
 import { daysAfter, weekdayOf } from '#shared/events/date-pattern'
 import { classes } from '../../../ui/classes'
 import { needsYear, shortDay } from '../../../ui/dates'
 import { format } from '../../../ui/text'
 import { moveAmongButtons } from './arrow-keys'
-import { groupedBy } from './grouped'
 import { weekdayNames, weekOrder } from './write-pattern'
 
 /** A selectable date. `local` is in the venue's time zone. */
@@ -25,7 +25,7 @@ interface DateGridProps {
 
 /** A calendar with a row for each week that has dates. Clicking a weekday's name selects or deselects all its dates. */
 export function DateGrid({ label, dates, onChosen }: DateGridProps) {
-  const weeks = groupedBy(dates, ({ local }) =>
+  const weeks = groupsOf(dates, ({ local }) =>
     daysAfter(local.slice(0, 10), -weekOrder.indexOf(weekdayOf(local))),
   )
   const on = (day: number, among: readonly GridDate[]) =>

@@ -1,3 +1,4 @@
+import { groupsOf } from '#shared/base/groups'
 import type { ManagedEvent } from '#shared/events/make-events'
 import { productionOf, usualName } from '#shared/events/production-of'
 
@@ -12,7 +13,7 @@ export type EventRow = ManagedEvent & {
  * its performances.
  */
 export function grouped(events: readonly ManagedEvent[], open: readonly string[]): EventRow[] {
-  return [...groupedBy(events, productionOf)].flatMap(([productionId, performances]): EventRow[] => {
+  return [...groupsOf(events, productionOf)].flatMap(([productionId, performances]): EventRow[] => {
     const [next, second] = performances
     if (!next || !second) return performances
     const played = performances.filter(one => one.status !== 'cancelled')
@@ -32,11 +33,4 @@ export function grouped(events: readonly ManagedEvent[], open: readonly string[]
       ...(isOpen ? performances.map(one => ({ ...one, isPerformance: true })) : []),
     ]
   })
-}
-
-/** Groups items by key, in order of each key's first appearance. */
-export function groupedBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>()
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
-  return groups
 }

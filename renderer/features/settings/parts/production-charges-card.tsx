@@ -7,6 +7,7 @@ import { terminal } from '../../../transport'
 import { CheckBox } from '../../../ui/check-box'
 import { TextField } from '../../../ui/field'
 import { MoneyField } from '../../../ui/money-field'
+import { problemsIn } from '../../../ui/problems-in'
 import { amountText, count, format } from '../../../ui/text'
 import { accountsText, settingsText } from '../../../ui/text/later'
 import { textProblem } from '../../../ui/text-problem'
@@ -17,7 +18,6 @@ import { SettingsCard } from './settings-card'
 import {
   addedTaxesOf,
   addedTaxProblems,
-  found,
   includedTaxOf,
   includedTaxProblems,
   type TypedAddedTax,
@@ -129,7 +129,7 @@ const chargesOf = (draft: ChargesDraft, currency: string): ProductionCharges => 
 })
 
 const problemsOf = (draft: ChargesDraft, currency: string, parts: readonly Taxable[]): FormProblems =>
-  found({
+  problemsIn({
     ...includedTaxProblems(draft),
     ...(draft.hasOwnTaxes && addedTaxProblems(draft.added, parts)),
     fee: draft.fee.trim() && typedPrice(draft.fee.trim(), currency) === undefined && say.amount(currency),

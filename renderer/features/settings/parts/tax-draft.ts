@@ -1,6 +1,7 @@
 import { markets } from '#shared/base/region'
 import { type AddedTax, addedTax, percentOf, type Taxable, taxAccounts, taxable } from '#shared/orders/extras'
 import type { Charges } from '#shared/selling/charges'
+import { problemsIn } from '../../../ui/problems-in'
 import { count } from '../../../ui/text'
 import { region } from '../../../ui/text/language'
 import { settingsText } from '../../../ui/text/later'
@@ -39,7 +40,7 @@ export const includedTaxOf = ({ rate, taxName }: TypedIncludedTax) =>
   rate.trim() ? { name: taxName.trim(), basisPoints: typedBasisPoints(rate) ?? 0 } : null
 
 export const includedTaxProblems = ({ rate, taxName }: TypedIncludedTax): FormProblems =>
-  found(
+  problemsIn(
     rate.trim()
       ? {
           rate: typedBasisPoints(rate) === undefined && say.rate,
@@ -74,7 +75,7 @@ export const addedTaxProblems = (taxes: readonly TypedAddedTax[], shown: readonl
     ...taxes
       .filter(({ rate }) => rate.trim())
       .map(({ account, name, rate, on }) =>
-        found({
+        problemsIn({
           [`${account}-name`]: textProblem(addedTax.shape.name, name, say),
           [`${account}-rate`]:
             typedMillionths(rate) === undefined
@@ -83,6 +84,3 @@ export const addedTaxProblems = (taxes: readonly TypedAddedTax[], shown: readonl
         }),
       ),
   )
-
-export const found = (problems: Record<string, string | false | null | undefined>): FormProblems =>
-  Object.fromEntries(Object.entries(problems).filter(([, sentence]) => sentence)) as FormProblems

@@ -1,4 +1,5 @@
 import { useLocation, useParams } from 'wouter'
+import { groupsOf } from '#shared/base/groups'
 import { productionOf } from '#shared/events/production-of'
 import type { Production, ProductionDate } from '#shared/events/productions'
 import { useEvents } from '../../../../stores/events'
@@ -17,7 +18,6 @@ import { PictureCard } from '../../../branding/picture-card'
 import { BackLink } from '../../../settings/parts/back-link'
 import { ProductionChargesCard } from '../../../settings/parts/production-charges-card'
 import { SavedTogether } from '../../../settings/parts/saved-together'
-import { groupedBy } from '../grouped'
 import { Namesakes, TakingOut } from './joining'
 import { PricesCard } from './prices-card'
 import { RunCard } from './run-card'
@@ -35,7 +35,7 @@ function SalesTiles({ dates, takings }: { dates: readonly ProductionDate[]; taki
   const coming = played.filter(({ start }) => Date.parse(start) > venueNow())
   const sold = sum(played, date => date.sold)
   const capacity = sum(played, date => date.capacity)
-  const net = [...groupedBy(dates, date => date.currency)].map(([currency, own], _, all) => ({
+  const net = [...groupsOf(dates, date => date.currency)].map(([currency, own], _, all) => ({
     name: all.length > 1 ? `${text.withFees} (${currency})` : text.withFees,
     value: takings
       ? formatMoney(

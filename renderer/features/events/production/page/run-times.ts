@@ -1,5 +1,6 @@
 import type { ProductionDate, RunTimes } from '#shared/events/productions'
 import { closesMinutesAtMost, minutesBefore } from '#shared/events/schedule'
+import { problemsIn } from '../../../../ui/problems-in'
 import { productionText } from '../../../../ui/text/later'
 import { doorsProblem, moment, typedMinutes } from '../../field-kinds'
 import type { EventProblems } from '../../problems'
@@ -33,14 +34,13 @@ export function timesProblems(
   { salesFrom = '', onlineFrom = '', doors = '', closes = '' }: TypedTimes,
   timeZone: string,
 ): EventProblems {
-  const problems = {
+  return problemsIn({
     salesFrom: moment.problem(salesFrom, timeZone),
     onlineFrom: moment.problem(onlineFrom, timeZone),
     doors: doorsProblem(doors),
     closes:
       Math.abs(minutesIn(closes) ?? 0) <= closesMinutesAtMost ? undefined : productionText.times.noMinutes,
-  }
-  return Object.fromEntries(Object.entries(problems).filter(([, problem]) => problem))
+  })
 }
 
 /** Returns only the changed times, so that each date keeps its own door opening time when the on-sale time changes. */

@@ -4,6 +4,7 @@ import { mirror } from '../../cluster/etcd/watch'
 import type { Log } from '../../platform/logging/log'
 import { type Aggregate, keyspace } from '../keyspace'
 import { type FactSource, tellings } from './facts/rows'
+import { affectsReports, erasedKey, isOfVenue, tellingOf } from './keys'
 import type { AnyTable } from './schema/tables'
 import type { Replacement, Store, WarehousePosition } from './store'
 import { withBlocks } from './with-blocks'
@@ -27,6 +28,8 @@ export interface LoaderOptions {
 export interface Loader {
   /** Resolves when everything up to `revision` is in the store. */
   reached(revision: number): Promise<void>
+  /** The store's position, if nothing that affects the reports has happened for `quietMs` and no work is left. */
+  restingAt(quietMs: number): WarehousePosition | undefined
   /** Stops after the current write. */
   close(): Promise<void>
 }
@@ -37,8 +40,6 @@ const betweenWritesMs = 500
 const quietPositionMs = 10_000
 /** These kinds have many keys, few of which produce rows. A rebuild reads them last, and skips claims that cannot produce any. */
 const readLast = [keyspace.claim.prefix(), keyspace.audit.prefix()]
-
-const erasedKey = keyspace.config.erased.key()
 
 /** The latest state of one key. */
 interface Latest {
@@ -62,6 +63,8 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
   let writtenAt = Number.NEGATIVE_INFINITY
   let timer: ReturnType<typeof setTimeout> | undefined
   let isOver = false
+  /** The latest snapshot or change that affected the reports. */
+  let affected = { revision: 0, atMs: performance.now() }
   /** Whether a customer was erased in the pending changes, or before a rebuild. */
   let hasErasure = false
 
@@ -159,6 +162,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         },
         done(snapshot) {
           position = snapshot
+          affected = { revision: snapshot.revision, atMs: performance.now() }
           writtenAt = Number.NEGATIVE_INFINITY
           void write()
         },
@@ -179,6 +183,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         })
       }
       position = { ...position, revision }
+      if (changes.some(({ key }) => affectsReports(key))) affected = { revision, atMs: performance.now() }
       if (changes.some(({ key }) => isOfVenue(key))) options.onVenueChange?.()
       writeSoon()
     },
@@ -195,6 +200,11 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         waiting.add(look)
         look()
       }),
+    restingAt(quietMs) {
+      const isBusy = isOver || written < affected.revision || store.awaitsPurge()
+      if (!position || isBusy || performance.now() - affected.atMs < quietMs) return undefined
+      return { ...position, revision: written }
+    },
     async close() {
       watching.close()
       clearTimeout(timer)
@@ -249,14 +259,6 @@ function replacementsOf(
     }
   }
   return [...byTable].map(([table, own]) => ({ table, ...own }))
-}
-
-const isOfVenue = (key: string) =>
-  key.startsWith(keyspace.venue.prefix()) ||
-  [keyspace.config.venue.key(), keyspace.config.region.key()].includes(key)
-
-function tellingOf(key: string): FactSource | undefined {
-  return tellings.get(key.slice(0, key.indexOf(':')))
 }
 
 const staysWhenOver = ({ tables }: FactSource) => tables.some(table => table.endsIn !== undefined)

@@ -3,6 +3,8 @@ import type { Message } from '#shared/base/message'
 import type { QueryAnswer, ReportPage, ReportQuestion, WarehouseState } from '#shared/reports/contract'
 import type { SummaryProblem } from '#shared/reports/summaries-contract'
 import type { Credentials } from '../../cluster/etcd/access/model'
+import type { WarehousePosition } from './store'
+import type { CalendarSettings } from './venue-days'
 
 /** The settings that the warehouse's process starts with. */
 export interface WarehousePlan {
@@ -11,6 +13,17 @@ export interface WarehousePlan {
   endpoints: readonly string[]
   namespace: string
   credentials?: Credentials | undefined
+}
+
+/** What an idle process leaves behind, so that the next one can answer at once, even without the cluster. */
+export interface Bookmark {
+  position: WarehousePosition
+  settings: CalendarSettings
+}
+
+export interface Resumption extends Bookmark {
+  /** Nothing that affects the reports changed between the bookmark and this revision. */
+  unchangedUntil: number
 }
 
 /** A finished day, to be written as a workbook. */
@@ -37,10 +50,15 @@ export interface WarehouseCalls {
   writeSummary(plan: SummaryPlan): Promise<SummaryProblem | undefined>
 }
 
+export interface ProcessCalls extends WarehouseCalls {
+  /** @returns undefined unless the copy is complete and has not changed for `quietMs` */
+  bookmark(quietMs: number): Promise<Bookmark | undefined>
+}
+
 /** Messages from the application: first the plan, then queries. A new plan replaces the previous one. */
 export type ToWarehouse =
-  | { type: 'begin'; plan: WarehousePlan }
-  | { type: 'ask'; id: number; call: keyof WarehouseCalls; input?: unknown; nowMs: number }
+  | { type: 'begin'; plan: WarehousePlan; resumption?: Resumption | undefined }
+  | { type: 'ask'; id: number; call: keyof ProcessCalls; input?: unknown; nowMs: number }
 
 export type FromWarehouse =
   | { type: 'state'; state: WarehouseState }

@@ -16,6 +16,7 @@ export interface StoreFile {
   beside<T>(work: (connection: DuckDBConnection) => Promise<T>): Promise<T>
   /** Records the purge request in the file, so that it survives a crash. */
   askForPurge(): Promise<void>
+  awaitsPurge(): boolean
   /** Replaces the file with a copy of its rows, if a purge was requested and no purge has failed in the last hour. */
   purge(nowMs: number): Promise<void>
   close(): void
@@ -62,6 +63,7 @@ export async function openStoreFile(file: string): Promise<StoreFile> {
       await writer.run(`CREATE TABLE IF NOT EXISTS ${mark} (nothing_else BOOLEAN)`)
       isAsked = true
     },
+    awaitsPurge: () => isAsked,
     async purge(nowMs) {
       if (!isAsked || nowMs < failedAtMs + afterFailureMs) return
       replacing = replace().finally(() => {

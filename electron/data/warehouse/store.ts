@@ -27,7 +27,7 @@ export interface Replacement {
 }
 
 /** The file that holds the reporting copy. Only one process has it open. */
-export interface Store extends Pick<StoreFile, 'askForPurge' | 'purge'> {
+export interface Store extends Pick<StoreFile, 'askForPurge' | 'awaitsPurge' | 'purge'> {
   /** Undefined if the store is empty or partly built, or was built for a different schema version or business-day rule. */
   position(): Promise<WarehousePosition | undefined>
   /** Empties the store. It has no position until `write` is given one. */
@@ -119,6 +119,7 @@ export async function openStore(file: string, venueTime: string): Promise<Store>
       }),
 
     askForPurge: opened.askForPurge,
+    awaitsPurge: opened.awaitsPurge,
     purge: opened.purge,
     close: opened.close,
   }

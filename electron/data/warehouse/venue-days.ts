@@ -14,8 +14,21 @@ export interface VenueCalendar {
   firstDay?: number | undefined
 }
 
+/** The stored settings that a calendar is made from. */
+export interface CalendarSettings extends Omit<VenueCalendar, 'name' | 'momentOf'> {
+  businessDayStartsAt: string
+}
+
+export const calendarOf = ({ businessDayStartsAt, ...settings }: CalendarSettings): VenueCalendar => ({
+  ...settings,
+  name: `${settings.timeZone} ${businessDayStartsAt}`,
+  momentOf: businessDays(settings.timeZone, businessDayStartsAt),
+})
+
+export const venueDays = async (connection: Connection) => calendarOf(await readCalendarSettings(connection))
+
 /** Uses the venue's time zone, or UTC if the cluster has no venue yet. */
-export async function venueDays(connection: Connection): Promise<VenueCalendar> {
+export async function readCalendarSettings(connection: Connection): Promise<CalendarSettings> {
   const chosen = await connection.get(keyspace.config.venue.key())
   const prefix = keyspace.venue.prefix()
   const { kvs } = await connection.range(prefix, prefixEnd(prefix))
@@ -30,9 +43,8 @@ export async function venueDays(connection: Connection): Promise<VenueCalendar> 
   const decoded = stored && keyspace.config.region.decode(stored.value)
   const region = decoded?.ok ? decoded.value : undefined
   return {
-    name: `${timeZone} ${businessDayStartsAt}`,
     timeZone,
-    momentOf: businessDays(timeZone, businessDayStartsAt),
+    businessDayStartsAt,
     currency: (setting?.ok && setting.value.currency) || currencyOfCountry(region?.country),
     firstDay: region?.firstDay,
   }

@@ -1,12 +1,14 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import { setTimeout as pause } from 'node:timers/promises'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
-import type { TestCluster } from '../../tools/testing/cluster'
+import { statesOf } from '../../terminal/states'
+import { startCluster, type TestCluster } from '../../tools/testing/cluster'
 import { quietLog } from '../../tools/testing/log'
 import { eventually } from '../../tools/testing/patience'
 import { cash, standing, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
@@ -51,8 +53,7 @@ afterEach(async () => {
 })
 
 const file = () => join(folder, 'warehouse.duckdb')
-const openWarehouse = () =>
-  createWarehouse(() => ({ file: file(), endpoints: cluster.endpoints, namespace: keys.namespace }), quietLog)
+const openWarehouse = () => createWarehouse({ connection: keys, file: file(), log: quietLog })
 
 const sell = (count: number) =>
   till.selling.sellAtOnce(till.seller, {
@@ -137,4 +138,93 @@ it.each(Object.entries(unreadable))('cannot read %s, and rebuilds the copy on re
   letGo()
   await warehouse.rebuild()
   await untilTaken(2 * adultMinor)
+})
+
+describe('an idle process', () => {
+  const patiently = { timeout: 50_000, interval: 20 }
+  const untilEnded = () => vi.waitFor(() => expect(warehouse.pid()).toBeUndefined(), patiently)
+  const untilStarted = () => vi.waitFor(() => expect(warehouse.pid()).toBeDefined(), patiently)
+  const idleMs = 500
+
+  /** Sells a ticket, reads the report, and waits for the process to end. */
+  async function rest(connection = keys) {
+    warehouse = createWarehouse({ connection, file: file(), log: quietLog, idleMs })
+    await sell(1)
+    await untilTaken(adultMinor)
+    await untilEnded()
+  }
+
+  it('answers the next request without a rebuild, although the history was compacted', async () => {
+    let watched = 0
+    await rest({
+      ...keys,
+      openWatch: options =>
+        keys.openWatch({
+          ...options,
+          onResponse(response) {
+            options.onResponse(response)
+            if (response.changes.length > 0) watched = response.revision
+          },
+        }),
+    })
+    /** Makes a change that does not affect the reports, and waits until the application has seen it. */
+    const touch = async () => {
+      const { revision } = await keys.txn({ compare: [], success: [put('unrelated', '')] })
+      await eventually(() => expect(watched).toBeGreaterThanOrEqual(revision))
+      return revision
+    }
+    await touch()
+    await keys.compact(await touch())
+    expect(warehouse.pid()).toBeUndefined()
+    const phases = new Set<string>()
+    warehouse.state()
+    const { revision } = await keys.txn({ compare: [], success: [put('unrelated', '')] })
+    for await (const state of statesOf(warehouse, undefined)) {
+      phases.add(state.phase)
+      if (state.phase === 'live' && state.revision >= revision) break
+    }
+    expect(phases).not.toContain('rebuilding')
+    expect(await taken()).toBe(adultMinor)
+  })
+
+  it('starts again for a sale, and for an erasure', async () => {
+    await rest()
+    await sell(1)
+    await untilStarted()
+    await untilEnded()
+    expect(await taken()).toBe(2 * adultMinor)
+
+    await untilEnded()
+    const { erased } = keyspace.config
+    const before = await stat(file())
+    await keys.txn({
+      compare: [],
+      success: [put(erased.key(), erased.encode({ at: new Date().toISOString() }))],
+    })
+    await vi.waitFor(async () => expect((await stat(file())).ino).not.toBe(before.ino), patiently)
+  })
+
+  it('answers while the cluster is unreachable', async () => {
+    await using stopped = await startCluster({ nodes: 1 })
+    for (const node of stopped.nodes) node.signal('SIGKILL')
+    const own = cluster.connection(keys.namespace)
+    await rest(own)
+    own.moveTo({ endpoints: stopped.endpoints, isInOrder: true })
+    expect(await taken()).toBe(adultMinor)
+  })
+
+  it('keeps running while a page follows it', async () => {
+    warehouse = createWarehouse({ connection: keys, file: file(), log: quietLog, idleMs })
+    const leaving = new AbortController()
+    const pids = new Set<number | undefined>()
+    const following = (async () => {
+      for await (const _ of statesOf(warehouse, leaving.signal)) pids.add(warehouse.pid())
+    })()
+    await untilTaken(0)
+    await pause(4 * idleMs)
+    leaving.abort()
+    await following
+    expect(pids.size).toBe(1)
+    await untilEnded()
+  })
 })

@@ -49,7 +49,7 @@ const filesOf = (message: Email | undefined) =>
 /** Queues the promoters' reports as another till would, because the application only checks once a minute. */
 async function queuePages(connection: Connection): Promise<void> {
   const replica = createReplica({ connection, log, now: Date.now })
-  const warehouse = createWarehouse(() => ({ file: ':memory:', ...connection.access }), log)
+  const warehouse = createWarehouse({ connection, file: ':memory:', log })
   const pages = keepPromoterPages({ connection, replica, warehouse, clock: systemClock, log })
   await replica.ready
   await pages.look()

@@ -206,7 +206,7 @@ it('refuses to make a staff member a promoter, and leaves their password unchang
 
 it('queues the morning report once, whichever tills check, and includes the previous day', async () => {
   const replica = createReplica({ connection: keys, log, now: Date.now })
-  const warehouse = createWarehouse(() => ({ file: ':memory:', ...keys.access }), log)
+  const warehouse = createWarehouse({ connection: keys, file: ':memory:', log })
   const tills = [1, 2].map(() =>
     keepPromoterPages({ connection: keys, replica, warehouse, clock: systemClock, log }),
   )

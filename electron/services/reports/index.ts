@@ -55,11 +55,7 @@ export const reportsCapability = capability({
   start(terminal: Terminal & ReportDependencies) {
     const { connection, replica, terminalId, ownDir, running, drawers, pins, welcome: venue, log } = terminal
     const warehouse = running.add(
-      createWarehouse(
-        () => ({ file: join(ownDir, 'warehouse.duckdb'), ...connection.access }),
-        log,
-        terminal.clock.now,
-      ),
+      createWarehouse({ connection, file: join(ownDir, 'warehouse.duckdb'), log, now: terminal.clock.now }),
     )
     const parts = { ...terminal, warehouse, venue }
     terminal.events.beforeRemoval(eventId => requireNotInBooks(parts, eventId))

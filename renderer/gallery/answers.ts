@@ -49,6 +49,7 @@ export function answersIn(state: GalleryState): Record<string, unknown> {
           .map(({ name, rows }) => ({
             name,
             rows: name === 'run-pace' ? rows.filter(([id]) => id === filter.productionId) : rows,
+            ...(name === 'journal' && { whole: { count: rows.length, totals: rows } }),
           })),
       })),
     'payments.state': noPayments,

@@ -36,6 +36,8 @@ export const reportFilter = z.strictObject({
   against: z.record(id, id).optional(),
   /** The maximum number of rows in the `customers` report. */
   mostCustomers: z.number().int().min(1).optional(),
+  /** The maximum number of rows in the `journal` report. */
+  mostLines: z.number().int().min(1).optional(),
   /** The name of a ticket type, in any event. Only the `stock` report uses it. */
   ticket: z.string().max(80).optional(),
   /** The fields below filter the page to a single bar in a report's chart. */
@@ -68,6 +70,15 @@ const reportQuestion = z.strictObject({
 })
 export type ReportQuestion = z.infer<typeof reportQuestion>
 
+const rows = z.array(z.array(value))
+
+const report = z.looseObject({
+  name: z.enum(reportNames),
+  rows,
+  /** With `mostLines`: the number of rows in the whole journal, and a row for each account with its totals. */
+  whole: z.looseObject({ count: z.number().int(), totals: rows }).optional(),
+})
+
 const reportPage = z.looseObject({
   /** Everything on the page reflects this cluster revision, which was reached at `at`. */
   revision: z.number().int(),
@@ -76,7 +87,7 @@ const reportPage = z.looseObject({
   /** Every currency that has sales, highest takings first. Amounts in different currencies are never added together. */
   currencies: z.array(currency),
   /** In the order requested. The columns of each row are defined in `shared/reports/reports`. */
-  reports: z.array(z.looseObject({ name: z.enum(reportNames), rows: z.array(z.array(value)) })),
+  reports: z.array(report),
 })
 export type ReportPage = z.infer<typeof reportPage>
 
@@ -93,7 +104,7 @@ export type WarehouseState = z.infer<typeof warehouseState>
 const queryAnswer = z.looseObject({
   revision: z.number().int(),
   columns: z.array(z.string()),
-  rows: z.array(z.array(value)),
+  rows,
   /** There are more rows than these. */
   more: z.boolean(),
 })

@@ -1,7 +1,8 @@
 import { audienceReports, type CustomerFilter } from '#shared/reports/audience'
 import type { ReportFilter } from '#shared/reports/contract'
-import type { ReportName } from '#shared/reports/reports'
+import { isAllTime } from './all-time'
 import { usualName } from './run-places'
+import type { SharedRows } from './shared-rows'
 
 /**
  * `owners` maps each record to the number of its surviving customer, however often it was merged. A visit is a
@@ -44,16 +45,13 @@ const conditions: Record<keyof CustomerFilter, string> = {
   visit: 'first_night IN (SELECT night FROM nights SEMI JOIN chosen_events USING (event_id))',
 }
 
-/** A period that starts on or before this date means all time. */
-const allTimeFrom = '2000-01-01'
-
 /** Lists all customers or, if a period or production is selected, only those with matching tickets. */
 function listed(filter: ReportFilter): string {
-  const { from, productionId, eventId, eventType } = filter
+  const { productionId, eventId, eventType } = filter
   const asked = Object.entries(conditions).flatMap(([part, condition]) =>
     filter[part as keyof CustomerFilter] === undefined ? [] : [condition],
   )
-  if (from > allTimeFrom || productionId || eventId || eventType) asked.push('quantity > 0')
+  if (!isAllTime(filter) || productionId || eventId || eventType) asked.push('quantity > 0')
   return `${visited},
       bought AS (
         SELECT person, sum(quantity) AS quantity, sum(spent) AS spent
@@ -76,10 +74,9 @@ const listedWithSums = (filter: ReportFilter) => `${listed(filter)}
 
 const sumsAt = Object.keys(audienceReports.customers).length
 
-/** Extracts each report's part from the rows of a shared query. */
-export const sharedRows: { [Name in ReportName]?: (rows: unknown[][]) => unknown[][] } = {
-  customers: rows => rows.map(row => row.slice(0, sumsAt)),
-  audience: ([first]) => [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
+export const sharedAudienceRows: SharedRows = {
+  customers: rows => ({ rows: rows.map(row => row.slice(0, sumsAt)) }),
+  audience: ([first]) => ({ rows: [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)] }),
 }
 
 /** The queries for the audience reports. See queries.ts. */

@@ -1,6 +1,9 @@
 import { actorOf } from '#shared/api/api-keys'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
+import { isAllTime } from './all-time'
+import type { SharedRows } from './shared-rows'
+import type { ReportFilter } from '#shared/reports/contract'
 import { addedPercent, lines, methodIs } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
@@ -20,6 +23,7 @@ const closedUntil = `(SELECT coalesce(max(last_day), ${ever}) FROM closed_months
 /** The first open day carries the corrections for all closed months. No other day depends on days before the period. */
 const firstNeeded = `(
   SELECT if(max(last_day) + 1 BETWEEN $from::DATE AND $until::DATE, ${ever}, $from::DATE) FROM closed_months)`
+const linesFor = (filter: ReportFilter) => lines(isAllTime(filter) ? undefined : firstNeeded)
 const inPeriod = 'day BETWEEN $from::DATE AND $until::DATE'
 
 /**
@@ -27,12 +31,12 @@ const inPeriod = 'day BETWEEN $from::DATE AND $until::DATE'
  * closed. `changed` holds lines that add up to the changes made to a month after it was closed. Each of these is dated on
  * the day that it affects.
  */
-const book = (report: string, what: string, detail: string) => `${lines(firstNeeded)},
+const book = (report: string, what: string, detail: string) => `,
       live AS MATERIALIZED (
         SELECT day, account, if(${isTaxed}, rate, NULL) AS rate, sum(amount) AS amount,
           if(account = 'deposits', account, coalesce(${what}, account)) AS what,
           if(account = 'deposits', NULL, ${detail}) AS detail, sum(if(${isTaxed}, tax, 0)) AS tax
-        FROM lines GROUP BY ALL),
+        FROM lines WHERE day >= ${firstNeeded} GROUP BY ALL),
       closed AS (
         SELECT day, account, tax_rate AS rate, amount_minor AS amount, what, detail, tax_minor AS tax, corrects
         FROM closed_lines WHERE report = '${report}' AND currency = $currency),
@@ -57,6 +61,51 @@ const journal = `${book('journal', 'cause', 'subject')},
 
 const inOrder = (names: readonly Account[]) => `list_position([${quoted(names)}], account), account`
 
+const journalRows = `FROM journal WHERE ${inPeriod} AND (amount <> 0 OR tax <> 0)`
+const journalOrder = `day, corrects, ${inOrder(accountNames)}, what, detail, rate`
+
+const owed = `,
+      -- From the first open day on, the corrections make the books equal to what the orders say.
+      booked AS (
+        SELECT account, sum(amount) AS amount FROM lines WHERE $until::DATE > ${closedUntil} GROUP BY account
+        UNION ALL SELECT 'giftsOwed', -amount_minor FROM issued_gifts
+        WHERE is_in_books AND currency = $currency AND day <= $until::DATE
+        UNION ALL SELECT account, amount_minor FROM closed_lines
+        WHERE report = 'bookings' AND currency = $currency AND $until::DATE BETWEEN day AND ${closedUntil}),
+      owed AS (
+        SELECT account, -coalesce(sum(amount), 0) AS amount
+        FROM unnest([${quoted(owedAccounts)}]) AS owed(account) LEFT JOIN booked USING (account) GROUP BY account)`
+
+/**
+ * The first lines of the journal, its totals by account, and the liabilities. A page that shows them together works out
+ * `lines` only once. The venue's own payment methods are totalled in the order in which they first appear.
+ */
+const shortBooks = `${lines()} ${journal} ${owed}, whole AS MATERIALIZED (${journalRows})
+    SELECT part, lines, day, account, rate, amount, what, detail, tax, corrects
+    FROM (
+      SELECT 'first' AS part, * FROM (FROM whole ORDER BY ${journalOrder} LIMIT $mostLines)
+      UNION ALL BY NAME SELECT 'total' AS part, count(*) AS lines, account, sum(amount) AS amount, sum(tax) AS tax,
+        min((day, corrects)) FILTER (account LIKE 'own:%') AS appears FROM whole GROUP BY account
+      UNION ALL BY NAME SELECT 'owed' AS part, list_position([${quoted(owedAccounts)}], account) AS place, * FROM owed)
+    ORDER BY part, place, appears, ${journalOrder}`
+
+const partOf = (rows: unknown[][], part: 'first' | 'total' | 'owed') =>
+  rows.filter(([own]) => own === part).map(([, lines, ...row]) => ({ lines: Number(lines), row }))
+
+export const sharedBookRows: SharedRows = {
+  journal(rows, { mostLines }) {
+    if (!mostLines) return { rows }
+    const totals = partOf(rows, 'total')
+    return {
+      rows: partOf(rows, 'first').map(({ row }) => row),
+      whole: { count: totals.reduce((sum, { lines }) => sum + lines, 0), totals: totals.map(({ row }) => row) },
+    }
+  },
+  owed: (rows, { mostLines }) => ({
+    rows: mostLines ? partOf(rows, 'owed').map(({ row: [, account, , amount] }) => [account, amount]) : rows,
+  }),
+}
+
 /** The queries for the financial reports (see queries.ts). They can only be filtered by days and currency. */
 export const bookQueries = {
   'by-shift': `
@@ -76,13 +125,12 @@ export const bookQueries = {
   'stripe-by-till': `
     SELECT terminal_id, sum(amount_minor) FROM (${takenAt})
     WHERE provider = 'stripe' AND currency = $currency AND ${inPeriod} GROUP BY ALL ORDER BY ALL`,
-  bookings: `${bookings}
+  bookings: (filter: ReportFilter) => `${linesFor(filter)} ${bookings}
     SELECT day, account, rate, amount, what, detail FROM bookings
     WHERE ${inPeriod} AND amount <> 0 ORDER BY day, ${inOrder(accountNames)}, what, detail, rate`,
-  journal: `${journal}
-    FROM journal WHERE ${inPeriod} AND (amount <> 0 OR tax <> 0)
-    ORDER BY day, corrects, ${inOrder(accountNames)}, what, detail, rate`,
-  tax: `${journal}
+  journal: (filter: ReportFilter) =>
+    filter.mostLines ? shortBooks : `${linesFor(filter)} ${journal} ${journalRows} ORDER BY ${journalOrder}`,
+  tax: (filter: ReportFilter) => `${linesFor(filter)} ${journal}
     SELECT rate, sum(tax - amount), -sum(tax), -sum(amount), -sum(if(corrects IS NULL, 0, tax))
     FROM journal WHERE ${inPeriod} AND rate IS NOT NULL GROUP BY rate
     HAVING sum(amount) <> 0 OR sum(tax) <> 0 ORDER BY rate DESC`,
@@ -93,17 +141,8 @@ export const bookQueries = {
   'closed-months': `
     SELECT last_day, closed_at, coalesce(name, username) FROM closed_months LEFT JOIN people USING (username)
     ORDER BY last_day DESC`,
-  owed: `${lines()},
-      -- From the first open day on, the corrections make the books equal to what the orders say.
-      booked AS (
-        SELECT account, sum(amount) AS amount FROM lines WHERE $until::DATE > ${closedUntil} GROUP BY account
-        UNION ALL SELECT 'giftsOwed', -amount_minor FROM issued_gifts
-        WHERE is_in_books AND currency = $currency AND day <= $until::DATE
-        UNION ALL SELECT account, amount_minor FROM closed_lines
-        WHERE report = 'bookings' AND currency = $currency AND $until::DATE BETWEEN day AND ${closedUntil})
-    SELECT account, -coalesce(sum(amount), 0)
-    FROM unnest([${quoted(owedAccounts)}]) AS owed(account) LEFT JOIN booked USING (account)
-    GROUP BY account ORDER BY ${inOrder(owedAccounts)}`,
+  owed: ({ mostLines }: ReportFilter) =>
+    mostLines ? shortBooks : `${lines()} ${owed} FROM owed ORDER BY ${inOrder(owedAccounts)}`,
   safe: `
     SELECT coalesce(sum(amount) FILTER (day <= $until::DATE), 0), coalesce(sum(amount), 0),
       coalesce(sum(amount) FILTER (is_count AND day BETWEEN $from::DATE AND $until::DATE), 0)

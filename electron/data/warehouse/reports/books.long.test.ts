@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { markOf } from '#shared/drawers/shift'
+import * as english from '#shared/languages/en/index'
 import type { Order } from '#shared/orders/order'
 import { usualAccounts } from '#shared/reports/accounts'
 import { layouts } from '#shared/reports/book-files'
+import type { ReportFilter } from '#shared/reports/contract'
+import { totalsByAccount } from '#shared/reports/journal'
 import { lastDayOf, monthOf } from '#shared/reports/months'
 import { checkFigures } from '../../../checks/report-check'
+import type { Connection } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { card, on, openBooks, placesOf, step } from '../../../tools/testing/books-venue'
 import { answerOf } from '../../../tools/testing/cli'
@@ -21,8 +25,28 @@ import { quietLog } from '../../../tools/testing/log'
 import { cash } from '../../../tools/testing/terminal'
 import { smallVenue } from '../../../tools/testing/venue'
 import { keyspace } from '../../keyspace'
+import { withCopyNow } from '../read-now'
+import { readReports } from './read'
 
 const { eventId } = smallVenue
+
+/** Checks the first lines, totals and liabilities that the accounting page asks for against the whole journal. */
+async function expectShortJournalToAgree(keys: Connection, filter: ReportFilter) {
+  const questions = [filter, { ...filter, mostLines: 3 }].map(own => ({
+    names: ['journal' as const, 'owed' as const],
+    filter: own,
+  }))
+  const pages = await withCopyNow(keys, quietLog, ({ store }) => readReports(store, questions, Date.now()))
+  const [journal, owed, shortJournal, shortOwed] = pages.flatMap(({ reports }) => reports)
+  const rows = journal?.rows ?? []
+  const byAccount = (some: typeof rows) =>
+    totalsByAccount(some, { chart: { numbers: usualAccounts, titles: {}, noTaxName: '' }, currency: 'EUR', books: english })
+  expect(rows.length).toBeGreaterThan(3)
+  expect(shortJournal?.rows).toEqual(rows.slice(0, 3))
+  expect(shortJournal?.whole?.count).toBe(rows.length)
+  expect(byAccount(shortJournal?.whole?.totals ?? [])).toEqual(byAccount(rows))
+  expect(shortOwed).toEqual(owed)
+}
 
 it('defers a ticket’s revenue until its performance, but recognises its fee and any amount retained from a refund immediately', async () => {
   await using venue = await openBooks()
@@ -317,6 +341,8 @@ it('never changes a closed December, and posts later changes in January', async 
     `${january}-02,4000,Tickets earned,"Cancellation: encore, ${eve}",20,25.00,5.00,30.00`,
   ])
     expect(corrected).toContain(line)
+  for (const from of ['2000-01-01', `${january}-01`])
+    await expectShortJournalToAgree(keys, { from, until: lastDayOf(january), currency: 'EUR' })
 
   // Corrections in a month that has since been closed are not posted again, and a rename is not a correction.
   await reach(lastDayOf(eve, 2))

@@ -7,8 +7,8 @@ import { type ReportName, reports } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
 import type { VenueCalendar } from '../venue-days'
-import { sharedRows } from './audience-queries'
-import { giftsOwed } from './book-queries'
+import { sharedAudienceRows } from './audience-queries'
+import { giftsOwed, sharedBookRows } from './book-queries'
 import { everyEvent } from './event-scope'
 import { seatsQuery } from './occupancy-queries'
 import { chosen, queries } from './queries'
@@ -69,7 +69,7 @@ export function readReports(
         const sql = `${beginning} ${typeof query === 'string' ? query : query(filter)}`
         const rows = answers.get(sql) ?? (await run(reader, sql, parameters))
         answers.set(sql, rows)
-        read.push({ name, rows: rowsOf(name, rows) })
+        read.push(reportOf(name, rows, filter))
       }
       pages.push({ ...stamp, currency, currencies, reports: read })
     }
@@ -125,7 +125,7 @@ export function readForEveryEvent(
   return store.read(async reader => {
     const sql = `${chosen(filter, true)} ${eventQueries[name](everyEvent)}`
     const byEvent = new Map<string, ReportValue[][]>()
-    for (const row of rowsOf(name, await run(reader, sql, filter))) {
+    for (const row of reportOf(name, await run(reader, sql, filter), filter).rows) {
       const eventId = String(row.pop())
       const rows = byEvent.get(eventId) ?? []
       byEvent.set(eventId, rows)
@@ -142,11 +142,13 @@ async function run(reader: DuckDBConnection, sql: string, parameters: Parameters
   return (await reader.runAndReadAll(sql, Object.fromEntries(used))).getRowsJS()
 }
 
-function rowsOf(name: ReportName, rows: unknown[][]): ReportValue[][] {
+const sharedRows = { ...sharedAudienceRows, ...sharedBookRows }
+
+function reportOf(name: ReportName, found: unknown[][], filter: ReportFilter): ReportPage['reports'][number] {
   const kinds = Object.values(reports[name]).map(({ kind }) => kind)
-  return (sharedRows[name]?.(rows) ?? rows).map(row =>
-    row.map((value, at) => plain(value, kinds[at] ?? 'text')),
-  )
+  const plainRow = (row: unknown[]) => row.map((value, at) => plain(value, kinds[at] ?? 'text'))
+  const { rows, whole } = sharedRows[name]?.(found, filter) ?? { rows: found }
+  return { name, rows: rows.map(plainRow), ...(whole && { whole: { ...whole, totals: whole.totals.map(plainRow) } }) }
 }
 
 function plain(value: unknown, kind: ReportColumnKind): ReportValue {

@@ -72,7 +72,7 @@ const transfers: Transfer[] = [
   ].map(transfer => ({ ...transfer, from: 'by_event', rate: 'tax_rate', cause: 'cause', subject: 'named' })),
   ...[
     {
-      from: 'played WHERE day < played_on',
+      from: 'played WHERE is_sold_before',
       debit: 'ticketsOwed',
       credit: 'tickets',
       day: 'played_on',
@@ -80,7 +80,7 @@ const transfers: Transfer[] = [
       what: "if(cancelled_on <= played_on, 'cancellation', 'performed')",
     },
     {
-      from: 'played WHERE day < changed_on',
+      from: 'played WHERE is_sold_before_change',
       debit: 'tickets',
       credit: 'ticketsOwed',
       day: 'changed_on',
@@ -182,7 +182,7 @@ const taxIn = (gross: string) => `round(${gross} * tax_rate / (10000 + tax_rate)
  * performance had at the end of that day. If a date is changed after it has passed, its tickets become a liability again on
  * the day of the change. To make the tax match the receipts, fees and tickets still owed get their share by rate, and the
  * last part gets the remainder. Itemised fees and added taxes are booked separately, from `extras`.
- * @param since an SQL expression for the first day to include
+ * @param since an SQL expression for the first day that is needed; the lines of earlier days are incomplete
  */
 export const lines = (since?: string) => `
     , dates AS MATERIALIZED (
@@ -192,7 +192,6 @@ export const lines = (since?: string) => `
           JOIN (SELECT event_id, name FROM events) USING (event_id)),
       by_event AS MATERIALIZED (
         SELECT own.*, if(day < coalesce(set_for, event_day), owed, 0) AS ahead,
-          min(day) FILTER (cause = 'cancellation') OVER (PARTITION BY own.event_id) AS cancelled_on,
           kept - fees - ahead AS earned,
           if(ahead = 0 AND earned = 0 AND fees <> 0, kept_tax, ${taxIn('fees')}) AS fees_tax,
           if(earned = 0 AND ahead <> 0, kept_tax - fees_tax, ${taxIn('ahead')}) AS ahead_tax,
@@ -205,10 +204,14 @@ export const lines = (since?: string) => `
           FROM tickets WHERE cause <> 'before' ${since ? `AND (${isSoldOrPlayedSince(since)})` : ''} GROUP BY ALL) AS own
           LEFT JOIN dates ON dates.event_id = own.event_id AND day >= set_on AND day < coalesce(changed_on, 'infinity')),
       played AS MATERIALIZED (
-        SELECT currency, day, tax_rate, cancelled_on, changed_on, coalesce(label, event_id) AS event, owed,
-          if(ahead = owed, ahead_tax, ${taxIn('owed')}) AS owed_tax,
-          coalesce(greatest(set_for, set_on), event_day) AS played_on
-        FROM by_event LEFT JOIN dates USING (event_id) WHERE changed_on IS NULL OR played_on < changed_on),
+        SELECT *, coalesce(label, event_id) AS event
+        FROM (
+          SELECT currency, event_id, label, tax_rate, changed_on, coalesce(greatest(set_for, set_on), event_day) AS played_on,
+            day < played_on AS is_sold_before, day < changed_on AS is_sold_before_change,
+            ${total('owed')} AS owed, ${total(`if(ahead = owed, ahead_tax, ${taxIn('owed')})`)} AS owed_tax
+          FROM by_event LEFT JOIN dates USING (event_id) WHERE changed_on IS NULL OR played_on < changed_on GROUP BY ALL)
+          LEFT JOIN (
+            SELECT event_id, min(day) AS cancelled_on FROM by_event WHERE cause = 'cancellation' GROUP BY ALL) USING (event_id)),
       paid AS MATERIALIZED (
         SELECT currency, day, shift, method, method_name, cause, sum(amount_minor) AS amount_minor, sum(rounding_minor) AS rounding_minor
         FROM payments WHERE NOT ${methodIs('isBookedAlready')} OR cause = 'deposits' GROUP BY ALL),
@@ -219,4 +222,4 @@ export const lines = (since?: string) => `
         SELECT day, unnest([debit, credit]) AS account, unnest([amount, -amount]) AS amount, unnest([tax, -tax]) AS tax,
           rate, what, detail, cause, subject
         FROM transfers
-        WHERE currency = $currency AND day BETWEEN ${since ?? 'day'} AND $until::DATE AND (transfers.amount <> 0 OR transfers.tax <> 0))`
+        WHERE currency = $currency AND day <= $until::DATE AND (transfers.amount <> 0 OR transfers.tax <> 0))`

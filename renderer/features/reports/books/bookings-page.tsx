@@ -23,9 +23,10 @@ const mostShown = 150
 
 /** A period's totals and journal entries, the liabilities at its end, the closed months and the venue's accounts. */
 export function BookingsPage() {
-  const books = useBooks(['journal', 'owed', 'closed-months'])
+  const books = useBooks(['journal', 'owed', 'closed-months'], mostShown)
   const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))
   const rows = rowsOf(books.page, 'journal')
+  const whole = books.page?.reports.find(({ name }) => name === 'journal')?.whole
   return (
     <BooksFrame books={books} tools={chart && <SaveBooks books={books} chart={chart} />}>
       {({ currency }) => (
@@ -38,13 +39,13 @@ export function BookingsPage() {
           </div>
           {chart && (
             <>
-              {rows.length > 0 && <TotalsCard {...{ rows, chart, currency }} />}
+              {whole && whole.count > 0 && <TotalsCard rows={whole.totals} {...{ chart, currency }} />}
               <AccountsForm chart={chart} currency={currency} onSaved={() => void reading.run()} />
               <div className="print:hidden">
                 <TableCard
-                  title={rows.length > mostShown ? text.firstLines(mostShown, rows.length) : text.lines}
+                  title={whole && whole.count > mostShown ? text.firstLines(mostShown, whole.count) : text.lines}
                   columns={columnsIn(currency)}
-                  rows={journalOf(rows.slice(0, mostShown), {
+                  rows={journalOf(rows, {
                     chart,
                     currency,
                     books: { exportText, format },
@@ -87,7 +88,7 @@ const Noted = ({ main, note }: { main: string; note: string }) => (
   </div>
 )
 
-/** A period's totals for each account. @param props.rows the rows of the `journal` report */
+/** A period's totals for each account. @param props.rows the totals of the `journal` report */
 function TotalsCard(props: { rows: readonly ReportRow[]; chart: ChartOfAccounts; currency: string }) {
   const { rows, chart, currency } = props
   const totals = totalsByAccount(rows, { chart, currency, books: { exportText, format } })

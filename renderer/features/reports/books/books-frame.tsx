@@ -11,13 +11,16 @@ import { useAsked } from '../use-asked'
 import { useReports } from '../use-reports'
 import { useVenueMoment } from '../use-venue'
 
-/** Loads accounting reports, which can be filtered only by days and currency. */
-export function useBooks(names: ReportName[]) {
+/**
+ * Loads accounting reports, which can be filtered only by days and currency.
+ * @param mostLines limits the journal on the page. It is not part of `filter`, which exports use.
+ */
+export function useBooks(names: ReportName[], mostLines?: number) {
   const [asked, ask] = useAsked()
   const { day: today } = useVenueMoment()
   const period = asked.period ?? 'month'
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
-  const { pages, answered, ...reading } = useReports([{ names, filter }])
+  const { pages, answered, ...reading } = useReports([{ names, filter: { ...filter, mostLines } }])
   const onPeriod = (next: ReportPeriod) => ask({ ...asked, period: next })
   /** The days that the figures on screen cover. These match `filter` once the new figures have loaded. */
   const shown = answered[0]?.filter ?? filter

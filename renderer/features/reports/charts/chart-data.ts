@@ -34,16 +34,16 @@ export function chartOf(source: ChartSource): Points | undefined {
   const { name, plan, rows, told } = source
   if (rows.length === 0) return undefined
   const value = columnOf(name, plan.value)
-  const all = pointsOf(source, value)
-  const points = plan.as === 'bars' ? all.slice(0, mostBars) : all
+  const points = pointsOf(source, value)
+  const count = plan.as === 'bars' ? rows.length : points.length
   const chart = figureChart(plan.as, value, points, told)
   const text = value.kind === 'money' ? (minor: number) => wholeMoneyText(minor, told.currency) : chart.exact
   const described = points.map(point => `${point.label} ${text(point.value ?? 0)}`)
   return {
     ...chart,
     text,
-    description: reportsText.chart.described(chart.figure, described, all.length),
-    ...(points.length < all.length && { cut: reportsText.chart.mostOf(points.length, all.length) }),
+    description: reportsText.chart.described(chart.figure, described, count),
+    ...(points.length < count && { cut: reportsText.chart.mostOf(points.length, count) }),
   }
 }
 
@@ -92,7 +92,8 @@ function pointsOf(source: ChartSource, value: TableColumn): ChartPoint[] {
   if (plan.as !== 'bars' && first?.kind === 'day') return days(source, first, value)
   const labelOf = labelsOf(name, by, rows, told)
   const whole = plan.of === undefined ? undefined : columnOf(name, plan.of)
-  const shown = whole || plan.isRanked ? sortRows(rows, value, 'descending') : rows
+  const sorted = whole || plan.isRanked ? sortRows(rows, value, 'descending') : rows
+  const shown = plan.as === 'bars' ? sorted.slice(0, mostBars) : sorted
   return shown.map(row => ({
     label: marked(labelOf(row), source.markOf?.(row)),
     value: Number(row[value.at]),

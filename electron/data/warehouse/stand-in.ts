@@ -15,7 +15,12 @@ export interface StandIn {
  * @param onNeeded called with the revision of the first change that affects the reports, or with 0 at a gap.
  * It must close the stand-in.
  */
-export function standIn(connection: Connection, log: Log, bookmark: Bookmark, onNeeded: (revision: number) => void): StandIn {
+export function standIn(
+  connection: Connection,
+  log: Log,
+  bookmark: Bookmark,
+  onNeeded: (revision: number) => void,
+): StandIn {
   let resumption: Resumption | undefined = { ...bookmark, unchangedUntil: bookmark.position.revision }
   let isClosed = false
   const watching = mirror({

@@ -187,14 +187,16 @@ describe('an idle process', () => {
     expect(await taken()).toBe(adultMinor)
   })
 
-  it('starts again for a sale, and for an erasure', async () => {
+  it('starts again for a sale, without being asked', async () => {
     await rest()
     await sell(1)
     await untilStarted()
     await untilEnded()
     expect(await taken()).toBe(2 * adultMinor)
+  })
 
-    await untilEnded()
+  it('starts again to replace its file after an erasure', async () => {
+    await rest()
     const { erased } = keyspace.config
     const before = await stat(file())
     await keys.txn({

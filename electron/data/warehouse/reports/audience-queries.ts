@@ -76,7 +76,9 @@ const sumsAt = Object.keys(audienceReports.customers).length
 
 export const sharedAudienceRows: SharedRows = {
   customers: rows => ({ rows: rows.map(row => row.slice(0, sumsAt)) }),
-  audience: ([first]) => ({ rows: [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)] }),
+  audience: ([first]) => ({
+    rows: [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
+  }),
 }
 
 /** The queries for the audience reports. See queries.ts. */

@@ -1,9 +1,9 @@
 import { actorOf } from '#shared/api/api-keys'
 import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
+import type { ReportFilter } from '#shared/reports/contract'
 import { isAllTime } from './all-time'
 import type { SharedRows } from './shared-rows'
-import type { ReportFilter } from '#shared/reports/contract'
 import { addedPercent, lines, methodIs } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
@@ -51,13 +51,15 @@ const bookings = `${book('bookings', 'what', 'detail')},
         UNION ALL SELECT ${closedUntil} + 1, account, rate, sum(amount), 'late', NULL, 0, NULL FROM changed GROUP BY account, rate)`
 
 /** Lines that differ only by a name cancel out, so renaming a production produces no correction. */
-const journal = `${book('journal', 'cause', 'subject')},
+const journalBy = (subject: string) => `${book('journal', 'cause', subject)},
       journal AS (
         FROM closed UNION ALL FROM open
         UNION ALL SELECT ${closedUntil} + 1, account, rate, amount, what, detail, tax, day
         FROM (SELECT day, account, rate, what, detail, sum(amount) AS amount, sum(tax) AS tax FROM changed GROUP BY ALL)
         WINDOW alike AS (PARTITION BY day, account, rate, what)
         QUALIFY sum(amount) OVER alike <> 0 OR sum(tax) OVER alike <> 0)`
+
+const journal = journalBy('subject')
 
 const inOrder = (names: readonly Account[]) => `list_position([${quoted(names)}], account), account`
 
@@ -98,7 +100,10 @@ export const sharedBookRows: SharedRows = {
     const totals = partOf(rows, 'total')
     return {
       rows: partOf(rows, 'first').map(({ row }) => row),
-      whole: { count: totals.reduce((sum, { lines }) => sum + lines, 0), totals: totals.map(({ row }) => row) },
+      whole: {
+        count: totals.reduce((sum, { lines }) => sum + lines, 0),
+        totals: totals.map(({ row }) => row),
+      },
     }
   },
   owed: (rows, { mostLines }) => ({
@@ -130,7 +135,8 @@ export const bookQueries = {
     WHERE ${inPeriod} AND amount <> 0 ORDER BY day, ${inOrder(accountNames)}, what, detail, rate`,
   journal: (filter: ReportFilter) =>
     filter.mostLines ? shortBooks : `${linesFor(filter)} ${journal} ${journalRows} ORDER BY ${journalOrder}`,
-  tax: (filter: ReportFilter) => `${linesFor(filter)} ${journal}
+  // The totals do not depend on the lines' subjects, and there are far fewer lines without them.
+  tax: (filter: ReportFilter) => `${linesFor(filter)} ${journalBy('NULL::VARCHAR')}
     SELECT rate, sum(tax - amount), -sum(tax), -sum(amount), -sum(if(corrects IS NULL, 0, tax))
     FROM journal WHERE ${inPeriod} AND rate IS NOT NULL GROUP BY rate
     HAVING sum(amount) <> 0 OR sum(tax) <> 0 ORDER BY rate DESC`,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { markOf } from '#shared/drawers/shift'
-import * as english from '#shared/languages/en/index'
+import { exportWordsIn } from '#shared/languages/all'
 import type { Order } from '#shared/orders/order'
 import { usualAccounts } from '#shared/reports/accounts'
 import { layouts } from '#shared/reports/book-files'
@@ -40,7 +40,11 @@ async function expectShortJournalToAgree(keys: Connection, filter: ReportFilter)
   const [journal, owed, shortJournal, shortOwed] = pages.flatMap(({ reports }) => reports)
   const rows = journal?.rows ?? []
   const byAccount = (some: typeof rows) =>
-    totalsByAccount(some, { chart: { numbers: usualAccounts, titles: {}, noTaxName: '' }, currency: 'EUR', books: english })
+    totalsByAccount(some, {
+      chart: { numbers: usualAccounts, titles: {}, noTaxName: '' },
+      currency: 'EUR',
+      books: exportWordsIn('en'),
+    })
   expect(rows.length).toBeGreaterThan(3)
   expect(shortJournal?.rows).toEqual(rows.slice(0, 3))
   expect(shortJournal?.whole?.count).toBe(rows.length)

@@ -148,7 +148,11 @@ function reportOf(name: ReportName, found: unknown[][], filter: ReportFilter): R
   const kinds = Object.values(reports[name]).map(({ kind }) => kind)
   const plainRow = (row: unknown[]) => row.map((value, at) => plain(value, kinds[at] ?? 'text'))
   const { rows, whole } = sharedRows[name]?.(found, filter) ?? { rows: found }
-  return { name, rows: rows.map(plainRow), ...(whole && { whole: { ...whole, totals: whole.totals.map(plainRow) } }) }
+  return {
+    name,
+    rows: rows.map(plainRow),
+    ...(whole && { whole: { ...whole, totals: whole.totals.map(plainRow) } }),
+  }
 }
 
 function plain(value: unknown, kind: ReportColumnKind): ReportValue {

@@ -43,7 +43,9 @@ export function BookingsPage() {
               <AccountsForm chart={chart} currency={currency} onSaved={() => void reading.run()} />
               <div className="print:hidden">
                 <TableCard
-                  title={whole && whole.count > mostShown ? text.firstLines(mostShown, whole.count) : text.lines}
+                  title={
+                    whole && whole.count > mostShown ? text.firstLines(mostShown, whole.count) : text.lines
+                  }
                   columns={columnsIn(currency)}
                   rows={journalOf(rows, {
                     chart,

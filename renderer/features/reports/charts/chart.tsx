@@ -1,5 +1,5 @@
 import type { EChartsType } from 'echarts/core'
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { Card } from '../../../ui/card'
 import { classes } from '../../../ui/classes'
@@ -85,23 +85,24 @@ export function Chart({ data, height }: { data: Points; height: number }) {
   )
 }
 
-/** A chart's points for screen readers, with everything that its tooltips say. */
-function ChartTable({ data }: { data: Points }) {
-  return (
-    <div className="sr-only select-none print:hidden">
-      <table aria-label={reportsText.chart.table(data.figure)}>
-        <tbody>
-          {[...data.points.entries()].map(([n, point]) => (
-            <tr key={n}>
-              <th scope="row">{point.label}</th>
-              <td>{[pointText(data, point), ...notesOf(data, point)].join(', ')}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
-  )
-}
+/**
+ * A chart's points for screen readers, with everything that its tooltips say. It is far off screen, so that the browser
+ * does not lay out years of days for anyone else.
+ */
+const ChartTable = memo(({ data }: { data: Points }) => (
+  <div className="sr-only -left-[200vw] select-none [content-visibility:auto] print:hidden">
+    <table aria-label={reportsText.chart.table(data.figure)}>
+      <tbody>
+        {[...data.points.entries()].map(([n, point]) => (
+          <tr key={n}>
+            <th scope="row">{point.label}</th>
+            <td>{[pointText(data, point), ...notesOf(data, point)].join(', ')}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+))
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */
 const chartHeight = 190

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { ReportName } from '#shared/reports/reports'
+import type { Targets } from '#shared/reports/targets'
 import { terminal } from '../../../transport'
 import { overviewText } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
@@ -43,18 +44,24 @@ export function useOverview(asked: ReportSelection, baseline: Baseline) {
   )
   // Targets are venue-wide and cannot be split between productions.
   const isWholeVenue = !(asked.productionId || asked.eventId || asked.eventType || narrowedTo(asked).length)
+  // The targets are read again with every answer. As text, they redraw the chart only if they have changed.
+  const targetsText = JSON.stringify((isWholeVenue && targets) || {})
   const running = useMemo(() => {
     if (!now) return undefined
     const rows = rowsOf(now, report)
     const days = axisOf(period, moment.day, rows[0]?.[0]?.toString())
-    const { byDay: target, missingOn } = runningTarget((isWholeVenue && targets) || {}, told.currency, days)
+    const { byDay: target, missingOn } = runningTarget(
+      JSON.parse(targetsText) as Targets,
+      told.currency,
+      days,
+    )
     const then = before && { days: before.days, rows: rowsOf(earlier, report) }
     return {
       chart: runningTotal({ days, report, rows, earlier: then, target, now: moment, asked, told }),
       targetMinor: target[lengthOf({ ...days, until: filter.until }) - 1],
       missingOn,
     }
-  }, [now, earlier, before, report, period, moment, asked, told, targets, isWholeVenue, filter.until])
+  }, [now, earlier, before, report, period, moment, asked, told, targetsText, filter.until])
   const legend = before &&
     now && {
       now: daysText(filter),

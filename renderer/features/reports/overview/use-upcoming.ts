@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { upcomingDays } from '#shared/reports/run-reports'
 import { recalled } from '../../../sale/till-store'
@@ -30,13 +30,17 @@ function comparableWith(
 export function useUpcoming(asked: ReportSelection) {
   const [chosen, setChosen] = useState(() => recalled(localStorage, storageName, chosenComparisons) ?? {})
   const { runs, listed, today } = useRuns()
-  const against = Object.fromEntries(
-    runs
-      .filter(run => run.lastNight >= today && run.firstNight < plusDays(today, upcomingDays))
-      .flatMap(run => {
-        const other = comparableWith(runs, run, chosen[run.productionId], today)
-        return other ? [[run.productionId, other.productionId]] : []
-      }),
+  const against = useMemo(
+    () =>
+      Object.fromEntries(
+        runs
+          .filter(run => run.lastNight >= today && run.firstNight < plusDays(today, upcomingDays))
+          .flatMap(run => {
+            const other = comparableWith(runs, run, chosen[run.productionId], today)
+            return other ? [[run.productionId, other.productionId]] : []
+          }),
+      ),
+    [runs, chosen, today],
   )
   const filter = { ...filterOf({ ...asked, period: 'today' }, 'today', today), against }
   const { pages, state, again } = useReports(listed.pages ? [{ names: ['upcoming'], filter }] : [])

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { defaultNamespace, keyspace } from '../../electron/data/keyspace'
 import { countOf } from '../../electron/tools/bench/flags'
 import { commandOf, type Figure, type Run, type Setting } from '../../electron/tools/bench/harness'
@@ -13,11 +13,10 @@ import { SignInPage } from '../pages/sign-in-page'
 /** A screen has finished rendering when it has a heading, shows no spinner, and has not changed for this long. */
 const quietMs = 600
 
-/** Clicks the link, and returns the milliseconds until the frame that showed the screen's last change. */
-async function timeUntilDrawn(link: Locator): Promise<number> {
-  const page = link.page()
+/** The milliseconds from the click or choice that `open` makes to the frame that showed the screen's last change. */
+async function timeUntilDrawn(page: Page, open: () => Promise<unknown>): Promise<number> {
   const watched = await page.getByRole('main').evaluateHandle(watch)
-  await link.click()
+  await open()
   await page.waitForFunction(
     ([{ main, times }, quiet]) =>
       times.drawn > Math.max(times.clicked, times.changed) &&
@@ -36,10 +35,9 @@ async function timeUntilDrawn(link: Locator): Promise<number> {
 /** Runs in the page. */
 function watch(main: Element) {
   const times = { clicked: Number.POSITIVE_INFINITY, changed: 0, drawn: 0 }
-  addEventListener('click', ({ timeStamp }) => Object.assign(times, { clicked: timeStamp }), {
-    capture: true,
-    once: true,
-  })
+  const onInput = ({ timeStamp }: Event) =>
+    Object.assign(times, { clicked: Math.min(times.clicked, timeStamp) })
+  for (const type of ['click', 'input']) addEventListener(type, onInput, { capture: true, once: true })
   const changes = new MutationObserver(() => {
     times.changed = performance.now()
     // A timer set during a frame fires after that frame's layout and paint.
@@ -111,9 +109,12 @@ async function timeViews(page: Page, say: Setting['say']): Promise<Figure[]> {
   const figures: Figure[] = []
   const linksOf = (name: string) =>
     page.getByRole('navigation', { name, exact: true }).getByRole('link').all()
-  const time = async (link: Locator) => {
-    const view = String(await link.getAttribute('href')).replace(/.*\/reports\//, '')
-    figures.push({ what: view, seen: await timeUntilDrawn(link), unit: 'ms' })
+  const choice = page.getByRole('main').getByRole('combobox', { name: /^(Group by|Show)$/ })
+  const time = async (open: () => Promise<unknown>) => {
+    const seen = await timeUntilDrawn(page, open)
+    const view = page.url().replace(/.*\/reports\//, '')
+    // A view that opens unfiltered has the same address in both rounds.
+    if (!figures.some(({ what }) => what === view)) figures.push({ what: view, seen, unit: 'ms' })
     for (const alert of await page.getByRole('main').getByRole('alert').allTextContents())
       say(`${view} says: ${alert}`)
   }
@@ -123,9 +124,11 @@ async function timeViews(page: Page, say: Setting['say']): Promise<Figure[]> {
     await page.getByText(/^As of/).waitFor()
     const pages = await linksOf('Reports')
     for (const link of [...pages.slice(1), ...pages.slice(0, 1)]) {
-      await time(link)
-      // In release 0.11.0, a page has further views.
-      for (const view of (await linksOf('Views')).slice(1)) await time(view)
+      await time(() => link.click())
+      for (const label of (await choice.locator('option').allTextContents()).slice(1))
+        await time(() => choice.selectOption({ label }))
+      // Release 0.11.0 has links instead of that list.
+      for (const view of (await linksOf('Views')).slice(1)) await time(() => view.click())
     }
   }
   return [

@@ -85,12 +85,9 @@ export function Chart({ data, height }: { data: Points; height: number }) {
   )
 }
 
-/**
- * A chart's points for screen readers, with everything that its tooltips say. It is far off screen, so that the browser
- * does not lay out years of days for anyone else.
- */
+/** A chart's points for screen readers, with everything that its tooltips say. */
 const ChartTable = memo(({ data }: { data: Points }) => (
-  <div className="sr-only -left-[200vw] select-none [content-visibility:auto] print:hidden">
+  <div className="sr-only select-none print:hidden">
     <table aria-label={reportsText.chart.table(data.figure)}>
       <tbody>
         {[...data.points.entries()].map(([n, point]) => (

@@ -23,17 +23,18 @@ export function readNext(
 ): SnapshotSelector[] {
   const isShelved = shelvedIn(state, nowMs)
   const loaded: string[] = []
+  const shelved: string[] = []
   for (const [eventId, inventory] of state.inventories)
-    if (isShelved(inventory.event?.value) && !staysLoaded(eventId)) inventory.unloaded = true
-    else loaded.push(eventId)
+    if (isShelved(inventory.event?.value) && !staysLoaded(eventId)) {
+      inventory.unloaded = true
+      shelved.push(eventId)
+    } else loaded.push(eventId)
 
   const instead = new Map<string, SnapshotSelector[]>(readFirst.map(prefix => [prefix, []]))
-  if (loaded.length < state.inventories.size)
-    for (const kind of shelvedKinds)
-      instead.set(
-        kind.prefix(),
-        loaded.map(eventId => kind.prefix(eventId)),
-      )
+  for (const kind of shelvedKinds) {
+    const prefixesOf = (eventIds: string[]) => eventIds.map(eventId => kind.prefix(eventId))
+    instead.set(kind.prefix(), fewestPrefixes(kind.prefix(), prefixesOf(loaded), prefixesOf(shelved)))
+  }
   const { users } = settingOf(state, 'shelf') ?? {}
   if (users)
     instead.set(user.prefix(), [
@@ -41,4 +42,22 @@ export function readNext(
       { keys: users.usernames.map(username => user.key(username)) },
     ])
   return keptKinds.flatMap(prefix => instead.get(prefix) ?? prefix)
+}
+
+/**
+ * The fewest prefixes below `start` that cover all of `wanted` and none of `unwanted`, because a request costs as much as
+ * hundreds of keys. No text in either list may begin with another.
+ */
+export function fewestPrefixes(
+  start: string,
+  wanted: readonly string[],
+  unwanted: readonly string[],
+): string[] {
+  if (unwanted.length === 0) return [start]
+  const nextCharacters = new Set(wanted.map(([...characters]) => characters[[...start].length]))
+  return [...nextCharacters].flatMap(character => {
+    const longer = start + character
+    const below = (texts: readonly string[]) => texts.filter(text => text.startsWith(longer))
+    return fewestPrefixes(longer, below(wanted), below(unwanted))
+  })
 }

@@ -29,7 +29,7 @@ export function emptyClaims(): PackedClaims {
 /** Grows the array to `capacity` slots. It never shrinks, because a claim beyond the end must stay visible. */
 export function growTo(claims: PackedClaims, capacity: number): void {
   if (capacity > claims.bytes.length) {
-    const bytes = new Uint8Array(Math.max(capacity, 64)).fill(code.free)
+    const bytes = new Uint8Array(Math.max(capacity, 2 * claims.bytes.length, 64)).fill(code.free)
     bytes.set(claims.bytes.subarray(0, claims.length))
     claims.bytes = bytes
   }

@@ -6,6 +6,7 @@ import { freshPicture, recordMirror } from '../../../tools/testing/recorded-mirr
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import type { Connection } from '../model'
 import { absent, nested, packed, put, remove, removePrefix } from '../txn'
+import { takeSnapshot } from './snapshot'
 
 let cluster: TestCluster
 beforeAll(async () => {
@@ -125,6 +126,22 @@ describe('a mirror', () => {
     await mirror.reached(revision)
     expect(mirror.revisions).toEqual([revision])
     expect(mirror.picture.get('gone')).toBe('back')
+  })
+
+  it('reads only a few parts of a snapshot at a time', async () => {
+    const connection = cluster.connection()
+    const keys = Array.from({ length: 100 }, (_, n) => `k${n}:`)
+    await connection.txn({ compare: [], success: keys.map(key => put(key, '1')) })
+    let [reading, most] = [0, 0]
+    const pages: Connection['pages'] = async function* (...wanted) {
+      most = Math.max(most, ++reading)
+      yield* connection.pages(...wanted)
+      reading--
+    }
+    const read: string[] = []
+    await takeSnapshot({ ...connection, pages }, keys, kvs => void read.push(...kvs.map(({ key }) => key)))
+    expect(read.sort()).toEqual(keys.sort())
+    expect(most).toBe(8)
   })
 
   it('restarts its snapshot after a compaction between two pages', async () => {

@@ -11,7 +11,13 @@ export interface WatchSnapshot {
 export type SnapshotSelector = string | { prefix: string; writtenAfter: number } | { keys: readonly string[] }
 
 /**
- * Reads all keys under the prefixes, in pages and in parallel. The first page is read alone and determines the revision
+ * Each read has its own deadline. If hundreds were sent together, a busy node would answer them all late, along with the
+ * till's heartbeat, and the snapshot would start over.
+ */
+const partsAtOnce = 8
+
+/**
+ * Reads all keys under the prefixes, in pages and a few parts at a time. The first page is read alone and determines the revision
  * for the rest. Pages are passed to `take` in no particular order and are not retained. For each prefix, one page is
  * fetched ahead of `take`.
  * @param others called after `prefixes` have been read; returns further parts to read
@@ -39,10 +45,20 @@ export async function takeSnapshot(
       await take(page.kvs)
     }
   }
+  const readEach = (parts: readonly SnapshotSelector[]) => {
+    // The readers share one generator, which ends for all of them when one fails.
+    const unread = (function* () {
+      yield* parts
+    })()
+    const reader = async () => {
+      for (const part of unread) await readAll(part)
+    }
+    return Promise.all(Array.from({ length: partsAtOnce }, reader))
+  }
   const [first, ...rest] = prefixes
   if (first !== undefined) await readAll(first)
-  await Promise.all(rest.map(readAll))
+  await readEach(rest)
   if (!snapshot) throw new Error('A snapshot needs at least one prefix')
-  await Promise.all((await others(snapshot)).map(readAll))
+  await readEach(await others(snapshot))
   return snapshot
 }

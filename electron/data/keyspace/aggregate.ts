@@ -58,6 +58,12 @@ export interface Format<Value> {
   shorten?(value: Value): unknown
 }
 
+/**
+ * Validation is the largest part of a sale's cost at a till, and a compiled schema is faster. Compiling costs as much as
+ * hundreds of validations, however, and startup reads only a few values of most kinds.
+ */
+const compiledAtUse = 200
+
 /** Defines a kind of key. `parts` lists the key parts that follow the name, in order. */
 export function aggregate<S extends z.ZodType, const N extends readonly string[]>(
   name: string,
@@ -67,9 +73,12 @@ export function aggregate<S extends z.ZodType, const N extends readonly string[]
 ): Aggregate<S, { [K in keyof N]: string }> {
   const { version = 1, shorten = value => value } = format
   const start = `${name}:`
-  // Validation is the largest part of a sale's cost at a till. Compile on first use, so that startup stays fast.
-  let compiled: S | undefined
-  const shape = () => (compiled ??= z.compile(schema))
+  let inUse = schema
+  let uses = 0
+  const shape = () => {
+    if (++uses === compiledAtUse) inUse = z.compile(schema)
+    return inUse
+  }
   // Cache the last result, because the claims of one order have the same text and arrive together.
   let last: { text: string; decoded: Decoded<z.output<S>> } | undefined
   const decode = (text: string): Decoded<z.output<S>> => {

@@ -1,13 +1,15 @@
 import type { TerminalStatus } from '#shared/base/system-contract'
 import { useTerminal } from '../stores/terminal'
 import { Brand } from '../ui/brand'
-import { Spinner } from '../ui/spinner'
 import { startingText as text, worded } from '../ui/text'
 import { useNow } from '../ui/use-now'
 
 const slowAfterSeconds = 20
 
-/** Shows the terminal's progress while it starts, but nothing in the first 200 ms. */
+/**
+ * Shows the terminal's progress while it starts, but nothing in the first 200 ms. It counts seconds instead of showing a
+ * spinner, because without a graphics card an animation takes processor time from the nodes.
+ */
 export function StartingScreen() {
   const status = useTerminal(state => state.status)
   return (
@@ -27,8 +29,7 @@ function Doing({ status }: { status: TerminalStatus | undefined }) {
   const doing = starting ? (status.starting ?? text.preparing) : text.reading
   return (
     <div>
-      <h1 className="flex items-center gap-2 text-title">
-        <Spinner size={18} />
+      <h1 className="flex items-baseline gap-2 text-title">
         {text.title}
         <span className="font-normal text-base text-ink-faint">{starting && text.elapsed(seconds)}</span>
       </h1>

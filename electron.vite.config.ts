@@ -3,8 +3,8 @@ import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import { initialChunkOf, initialScriptLimit } from './resources/build/initial-script.mjs'
-import { leanHttp } from './resources/build/lean-http.mjs'
-import { singleIcons, zodWithoutJsonSchema } from './resources/build/lean-libraries.mjs'
+import { leanBuiltins } from './resources/build/lean-builtins.mjs'
+import { logsWithoutDates, singleIcons, zodWithoutJsonSchema } from './resources/build/lean-libraries.mjs'
 import { secondPage } from './resources/build/second-page.mjs'
 import { shopPage } from './resources/build/shop-page.mjs'
 import { wholeLanguages } from './resources/build/whole-languages.mjs'
@@ -18,7 +18,7 @@ const page = pageConfig()
 
 export default defineConfig({
   main: {
-    plugins: [leanHttp()],
+    plugins: [leanBuiltins(), logsWithoutDates()],
     // Name an unused folder, because electron-vite never copies files from `publicDir`. The default is resources/, which
     // contains an icon that the packages need.
     publicDir: 'out/unused',

@@ -83,11 +83,24 @@ describe('the browser host', () => {
     expect(await page.text()).toBe(await readFile(inBuild('renderer', 'index.html'), 'utf8'))
   })
 
-  it('does not wait for the etcd client or the services, which load once a node is available', async () => {
+  it('does not wait for the etcd client or the services, which load once the nodes are starting', async () => {
     const { stderr } = await host({ NODE_DEBUG: 'module' }, '--help').ended
     expect(stderr).toContain('Module._load REQUEST')
     expect(stderr).not.toContain('node_modules/@node-rs/argon2')
     expect(stderr).not.toContain('node_modules/etcd3')
+  })
+
+  it.for(['host.js', 'main.js'])('loads little code before it starts the nodes, in %s', async entry => {
+    const files = new Set([inBuild('main', entry)])
+    let characters = 0
+    for (const file of files) {
+      const code = await readFile(file, 'utf8')
+      characters += code.length
+      for (const [, path = ''] of code.matchAll(/^import .*"(\..*)";$/gm)) files.add(join(file, '..', path))
+    }
+    expect(files.size).toBeGreaterThan(1)
+    // One language alone has 600,000 characters.
+    expect(characters).toBeLessThan(1_300_000)
   })
 
   it.skipIf(process.platform !== 'linux')(

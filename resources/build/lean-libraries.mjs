@@ -54,3 +54,20 @@ export function zodWithoutJsonSchema() {
     },
   }
 }
+
+/**
+ * Strips date-fns from pino-roll, which needs it only to rotate logs by date. Ours rotate by size, and the library would
+ * add 600 kB to every process that logs. Calling it throws an error.
+ * @returns {import('vite').Plugin}
+ */
+export function logsWithoutDates() {
+  const absent = `new Proxy({}, { get: () => () => { throw new Error('Logs are built without date-fns') } })`
+  return {
+    name: 'logs-without-dates',
+    apply: 'build',
+    transform: {
+      filter: { id: /pino-roll[\\/]lib[\\/]utils\.js$/ },
+      handler: code => code.replace(`require('date-fns')`, absent),
+    },
+  }
+}

@@ -5,6 +5,7 @@ import type { TillOrders } from '../../terminal/till-orders'
 import { type AppRouter, createRouter } from '../router'
 import { openPage, type RouterPage } from '../router/page'
 import { running } from '../router/services'
+import type { ClusterSearch } from './find-cluster'
 import { type AppLifecycle, beginLife } from './life'
 import type { AppOptions } from './options'
 
@@ -34,8 +35,11 @@ const answerMs = 200
 /** A script may request an invitation immediately after start-up. */
 const startsWithinMs = 60_000
 
-/** Starts a terminal. Returns immediately, so that a page can connect and show progress. */
-export function createApp(options: AppOptions): App {
+/**
+ * Starts a terminal. Returns immediately, so that a page can connect and show progress.
+ * @param firstSearch the search for these options' cluster, if the host has already begun it
+ */
+export function createApp(options: AppOptions, firstSearch?: ClusterSearch): App {
   const { dataDir, secrets, log } = options
   const pages = new Set<() => void>()
   let wantEnd: (how: 'end' | 'restart') => void = () => {}
@@ -43,14 +47,17 @@ export function createApp(options: AppOptions): App {
     wantEnd = how => setTimeout(resolve, answerMs, how)
   })
   const restart = () => wantEnd('restart')
-  const begin = (given: AppOptions): AppLifecycle =>
-    beginLife({
-      ...given,
-      restart,
-      startAsSaved: () => startAgain(asSaved),
-      startAgain: () => startAgain(async () => ({ ...given, ...life.access.inUse() })),
-    })
-  let life = begin(options)
+  const begin = (given: AppOptions, search?: ClusterSearch): AppLifecycle =>
+    beginLife(
+      {
+        ...given,
+        restart,
+        startAsSaved: () => startAgain(asSaved),
+        startAgain: () => startAgain(async () => ({ ...given, ...life.access.inUse() })),
+      },
+      search,
+    )
+  let life = begin(options, firstSearch)
   let turn = Promise.resolve()
   let closed = false
   let { demo } = options

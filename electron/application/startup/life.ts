@@ -9,12 +9,11 @@ import { listenToNeighbours } from '../../terminal/discovery/neighbours'
 import { isDiscoveryOn } from '../../terminal/discovery/sockets'
 import type { Home } from '../../terminal/home'
 import { unlessAborted } from '../../terminal/patience'
-import { Running } from '../../terminal/running'
 import { createStatusBoard, type StatusBoard } from '../../terminal/status'
 import { createVenueClock } from '../../terminal/venue-clock'
 import type { Services } from '../capabilities'
 import type { StandstillService, Training } from '../router'
-import { findCluster, loadClient } from './find-cluster'
+import { loadClient, searchCluster } from './find-cluster'
 import { type KeptOfflineServices, keepOfflineServices } from './keep-offline-services'
 import { openAccess } from './open-access'
 import { openStandstill } from './open-standstill'
@@ -53,10 +52,10 @@ function loadAhead(): void {
   void Promise.allSettled([loadClient(), loadTerminal()])
 }
 
-export function beginLife(options: AppOptions & Restarts): AppLifecycle {
+export function beginLife(options: AppOptions & Restarts, search = searchCluster(options)): AppLifecycle {
   const { onCluster = () => {}, log } = options
   const clock = createVenueClock(options.clock ?? systemClock)
-  const running = new Running()
+  const { running } = search
   const status = running.add(createStatusBoard(clock))
   const closing = new AbortController()
   let services: Services | undefined
@@ -88,25 +87,25 @@ export function beginLife(options: AppOptions & Restarts): AppLifecycle {
   const offlineServices = running.add(keepOfflineServices(options, clock.computer))
 
   access.onMoved(onCluster)
-  const cluster = findCluster({ ...options, onNode: loadAhead }, status, running).catch(
-    async (failure: unknown) => {
-      const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
-      if (!isForRescue) throw failure
-      if (!options.isAttended)
-        throw new LocalClusterFailure(failure.reason, coded.start.inTurn(messageIn(failure), whatToDo), {
-          cause: failure,
-        })
-      log.error(
-        { 'event.action': 'nodes-not-started', err: failure },
-        'waiting for a user to decide how to continue',
-      )
-      const { openRescue } = await import('./open-rescue')
-      rescue = running.add(openRescue(options, clock))
-      status.notStarted(messageIn(failure))
-      // Every rescue action restarts the terminal, so this run just waits to be closed.
-      return unlessAborted(new Promise<never>(() => {}), closing.signal)
-    },
-  )
+  search.showOn(status)
+  void search.begun.then(loadAhead)
+  const cluster = search.found.catch(async (failure: unknown) => {
+    const isForRescue = failure instanceof LocalClusterFailure && needsDecision.includes(failure.reason)
+    if (!isForRescue) throw failure
+    if (!options.isAttended)
+      throw new LocalClusterFailure(failure.reason, coded.start.inTurn(messageIn(failure), whatToDo), {
+        cause: failure,
+      })
+    log.error(
+      { 'event.action': 'nodes-not-started', err: failure },
+      'waiting for a user to decide how to continue',
+    )
+    const { openRescue } = await import('./open-rescue')
+    rescue = running.add(openRescue(options, clock))
+    status.notStarted(messageIn(failure))
+    // Every rescue action restarts the terminal, so this run just waits to be closed.
+    return unlessAborted(new Promise<never>(() => {}), closing.signal)
+  })
   const endpoints = cluster.then(found => found.endpoints)
   // Ignore the failure here, because callers that await `endpoints` receive it.
   endpoints.then(known => onCluster({ ...access.inUse(), endpoints: known })).catch(() => {})

@@ -32,7 +32,7 @@ export function defaultDataDir(at: Surroundings = here()): string {
   return at.locations.dataFolder(APPLICATION, at)
 }
 
-/** The folder for replaceable downloads, such as etcd: `TICKETCD_CACHE_DIR`, or the platform's cache. */
+/** The folder for replaceable files, such as a downloaded etcd: `TICKETCD_CACHE_DIR`, or the platform's cache. */
 export function defaultCacheDir(at: Surroundings = here()): string {
   if (at.environment.TICKETCD_CACHE_DIR) return resolve(at.environment.TICKETCD_CACHE_DIR)
   return at.locations.cacheFolder(APPLICATION, at)

@@ -28,6 +28,8 @@ export interface AgentFollowOptions {
   keeper: string
   /** Whether the node agent keeps running after this process exits. Applies only to a computer that stores data. */
   stays?: boolean | undefined
+  /** Called once a new node agent's process has been spawned. */
+  onBegun?: (() => void) | undefined
   log: Log
 }
 
@@ -109,7 +111,7 @@ async function hear(address: string, onNews: (news: AgentUpdate) => void) {
   return first && { ...line, lastNews: () => heard.state() ?? first }
 }
 
-function startNodeAgent({ dataDir, keeper }: AgentFollowOptions) {
+function startNodeAgent({ dataDir, keeper, onBegun }: AgentFollowOptions) {
   const child = spawnApart([...childCommand('keeper', import.meta.dirname), resolve(dataDir), keeper])
   let complaint = ''
   const stderr = child.stderr as Socket
@@ -117,6 +119,7 @@ function startNodeAgent({ dataDir, keeper }: AgentFollowOptions) {
     complaint += text
   })
   child.unref()
+  onBegun?.()
   child.on('error', error => {
     complaint = error.message
   })

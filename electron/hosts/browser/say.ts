@@ -1,5 +1,4 @@
 import type { Message } from '#shared/base/message'
-import { inSystemLanguage } from '#shared/languages/all'
 import { coded, englishOf } from '#shared/languages/coded'
 import { platform } from '../../platform/os'
 import type { NoWindowReason } from './app-window'
@@ -30,6 +29,8 @@ export function sayBrowserOpens(why: string): void {
 
 /** Shows a message in a dialog if the application was started from the menu, where stderr is not visible. */
 export async function sayOnDesktop(message: Message): Promise<void> {
-  if (process.env.TICKETCD_FROM_MENU && platform.session.hasDisplay())
-    await platform.session.showError('TickETCD Box Office', inSystemLanguage(message))
+  if (!process.env.TICKETCD_FROM_MENU || !platform.session.hasDisplay()) return
+  // The languages are too much to load before the nodes start.
+  const { inSystemLanguage } = await import('#shared/languages/all')
+  await platform.session.showError('TickETCD Box Office', inSystemLanguage(message))
 }

@@ -1,4 +1,6 @@
 import { BrowserWindow, dialog, type WebContents } from 'electron'
+import type { Message } from '#shared/base/message'
+import { inSystemLanguage } from '#shared/languages/all'
 import { desktopText } from './users-choice'
 
 export const applicationName = 'TickETCD Box Office'
@@ -13,6 +15,9 @@ export interface Saying {
 export function windowOf(page: WebContents | undefined): BrowserWindow | undefined {
   return (page && !page.isDestroyed() && BrowserWindow.fromWebContents(page)) || undefined
 }
+
+/** Shows why the application cannot continue, and blocks until the dialog is dismissed. */
+export const showFailure = (why: Message): void => dialog.showErrorBox(applicationName, inSystemLanguage(why))
 
 /** Shows why an action failed. Unlike `showErrorBox`, this does not block the till from selling. */
 export async function tell(page: WebContents | undefined, saying: Saying): Promise<void> {

@@ -1,9 +1,7 @@
-import { app, BaseWindow, dialog, powerMonitor } from 'electron'
+import { app, BaseWindow, powerMonitor } from 'electron'
 import type { Message } from '#shared/base/message'
-import { inSystemLanguage } from '#shared/languages/all'
 import { englishOf, messageIn } from '#shared/languages/coded'
 import { platform } from '../../platform/os'
-import { applicationName } from './dialogs'
 
 /** How long to wait for an unresponsive page to let its window close. */
 const pagesPatienceMs = 3_000
@@ -14,6 +12,7 @@ let status = 0
 let failure: Message | undefined
 let hasBegun = false
 let usersQuit: () => unknown = end
+let lastWindowClosed: () => unknown = end
 
 /** Whether the application is shutting down. If so, it shows no prompts and opens no windows. */
 export const isEnding = (): boolean => hasBegun
@@ -47,6 +46,11 @@ export function onUsersQuit(quit: () => unknown): void {
   usersQuit = quit
 }
 
+/** Sets what happens when the last window closes. By default, the application exits. */
+export function onLastWindow(closed: () => unknown): void {
+  lastWindowClosed = closed
+}
+
 /** Exits and reports the error. Errors that occur during shutdown are ignored. */
 export function fail(error: unknown): void {
   if (hasBegun) return
@@ -62,6 +66,7 @@ function note(error: unknown): void {
 /** Ensures an orderly shutdown, however the application is quit. */
 export function endInOrder(): void {
   app.on('browser-window-created', (_event, window) => window.on('session-end', () => end()))
+  app.on('window-all-closed', () => hasBegun || lastWindowClosed())
   app.on('before-quit', event => {
     if (hasBegun) return
     event.preventDefault()
@@ -76,6 +81,9 @@ export function endInOrder(): void {
 /** Whether a person or a script is reading stderr, because this process was started by `npm start` or from the command line. */
 const isInTerminal = () => process.send !== undefined && !process.env.TICKETCD_FROM_MENU
 
+/** The dialogs need every language, which is too much to load before the nodes start. */
+const showLate = async (why: Message) => (await import('./dialogs')).showFailure(why)
+
 async function finish(): Promise<void> {
   try {
     for (const step of steps) await step()
@@ -87,7 +95,7 @@ async function finish(): Promise<void> {
   if (failure !== undefined && !isInTerminal()) {
     app.releaseSingleInstanceLock()
     await app.whenReady()
-    dialog.showErrorBox(applicationName, inSystemLanguage(failure))
+    await showLate(failure).catch(note)
   }
   app.exit(status)
 }

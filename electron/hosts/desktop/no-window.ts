@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process'
-import { app, dialog } from 'electron'
-import { inSystemLanguage } from '#shared/languages/all'
+import { app } from 'electron'
 import { coded } from '#shared/languages/coded'
 import { noWindowStatus } from '../../platform/installation'
 import type { Log } from '../../platform/logging/log'
-import { applicationName } from './dialogs'
+import { showFailure } from './dialogs'
 import { atEnd, end, isEnding } from './ending'
 
 /**
@@ -30,5 +29,5 @@ function startInstead(browserHost: readonly string[]): void {
   const sentence = coded.start.opensInBrowser()
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1', TICKETCD_FROM_MENU: '1' }
   spawn(process.execPath, browserHost, { env, stdio: 'ignore', detached: true }).unref()
-  dialog.showErrorBox(applicationName, inSystemLanguage(sentence))
+  showFailure(sentence)
 }

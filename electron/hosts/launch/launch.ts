@@ -1,11 +1,6 @@
 import { Refusal } from '#shared/contract/refusals'
-import {
-  type App,
-  createApp,
-  hasJoinedWith,
-  joinAtStart,
-  type SystemPrinters,
-} from '../../application/startup'
+import type { App, SystemPrinters } from '../../application/startup'
+import { searchCluster } from '../../application/startup/find-cluster'
 import type { PageFiles } from '../../application/web/serving/page-files'
 import {
   accessInUse,
@@ -18,9 +13,10 @@ import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import { openLog } from '../../platform/logging'
 import type { Log } from '../../platform/logging/log'
 import { serveOrders } from '../../platform/processes/control'
+import { saveCodeCache, openCodeCache } from './code-cache'
 import type { Flags } from './flags'
 
-/** The result of a launch in which this process owns the data folder and has opened the log. */
+/** The result of a launch in which this process owns the data folder, has opened the log and is starting its nodes. */
 export interface Launch {
   outcome: 'owned'
   log: Log
@@ -41,6 +37,9 @@ export interface RunningInstance {
 
 /** How long to wait for a starting process to publish its address, or for a stopping one to exit. */
 const PATIENCE_MS = 30_000
+
+/** Loaded late, so that the nodes start first. */
+const loadApplication = () => import('../../application/startup')
 
 /**
  * Claims the data folder for this process and opens its log, or finds the process that owns it.
@@ -67,7 +66,7 @@ export async function launch(
       )
     if (record === 'ended') continue
     refuseOtherPages(record, flags)
-    if (flags.join && !(await hasJoinedWith(flags.dataDir, flags.join)))
+    if (flags.join && !(await (await loadApplication()).hasJoinedWith(flags.dataDir, flags.join)))
       throw new Error(
         `Process ${record.pid} is using ${flags.dataDir}. Stop it, then start with --join again.`,
       )
@@ -101,6 +100,7 @@ async function launchIn(
   log.info({ 'event.action': 'host-started', 'file.path': dataDir }, `started as ${host} host`)
   crashWithLog(log, closeLog)
   if (join) {
+    const { joinAtStart } = await loadApplication()
     await joinAtStart(join, { dataDir, ...access, secrets, version, log }).catch(async (error: unknown) => {
       await Promise.all([folder.release(), closeLog()])
       throw error
@@ -115,6 +115,24 @@ async function launchIn(
     chooseCluster: choice => app?.chooseCluster(choice) ?? starting(),
   })
   await folder.publish({ control: commands.address, isLoadingDemo: demo || undefined })
+  const options = {
+    dataDir,
+    ...access,
+    secrets,
+    printers,
+    demo,
+    demoEdition,
+    nodes,
+    version,
+    log,
+    isWindow,
+    hasWindow: !headless,
+    isAttended: !headless && !isWindow,
+  }
+  const search = searchCluster(options)
+  void openCodeCache(log)
+  await search.begun
+  const { createApp } = await loadApplication()
   return {
     outcome: 'owned',
     log,
@@ -128,21 +146,9 @@ async function launchIn(
           )
         })
       }
-      const pages = { files, isWindow, hasWindow: !headless, isAttended: !headless && !isWindow }
-      app = createApp({
-        dataDir,
-        ...access,
-        ...pages,
-        secrets,
-        printers,
-        demo,
-        demoEdition,
-        nodes,
-        onCluster,
-        version,
-        log,
-      })
+      app = createApp({ ...options, files, onCluster }, search)
       // The host reports start-up failures.
+      app.ready.then(saveCodeCache).catch(() => {})
       if (demo) app.ready.then(() => folder.publish({ isLoadingDemo: undefined })).catch(() => {})
       return app
     },
@@ -150,7 +156,7 @@ async function launchIn(
     sayEnding: () => folder.publish({ isEnding: true }).catch(() => {}),
     async close() {
       commands.close()
-      await app?.close()
+      await (app ?? search.running).close()
       await folder.release()
       await closeLog()
     },

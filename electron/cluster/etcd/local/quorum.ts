@@ -1,8 +1,8 @@
 import { get } from 'node:http'
 import { setTimeout as delay } from 'node:timers/promises'
 
-/** The retry interval while a node is not yet listening. Such a node refuses each connection immediately. */
-const askAgainMs = 20
+/** A node that is not yet listening refuses each connection immediately. The pause grows, because it may start much later. */
+const askAgainMs = { first: 20, longest: 200 }
 /** A listening node responds once it is ready, but a node that dies in the meantime may leave the request hanging. */
 const answerMs = 2_000
 
@@ -17,7 +17,8 @@ export async function waitForQuorum(endpoints: readonly string[], signal: AbortS
 }
 
 async function waitUntilHealthy(endpoint: string, signal: AbortSignal): Promise<void> {
-  while (!(await isHealthy(endpoint, signal))) await delay(askAgainMs, undefined, { signal })
+  for (let pauseMs = askAgainMs.first; !(await isHealthy(endpoint, signal)); pauseMs *= 1.2)
+    await delay(Math.min(pauseMs, askAgainMs.longest), undefined, { signal })
 }
 
 /**

@@ -38,6 +38,8 @@ export interface LocalClusterOptions {
   usedBefore?: boolean
   /** For a test that fills the cluster. */
   leastQuotaBytes?: number | undefined
+  /** Called once the supervisor has its plan, after which the nodes start even if this process is busy. */
+  onBegun?: (() => void) | undefined
   /** Called whenever a node starts or exits. */
   onNode?(event: NodeEvent): void
 }
@@ -99,9 +101,13 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
   const pids = new Map<string, number>()
   const leftOut = new Set<string>()
   const watch = startWatch(folder)
+  let onLoss = () => {}
   const supervision = supervise(log, event => {
     if (event.type === 'started') pids.set(event.name, event.pid)
-    else pids.delete(event.name)
+    else {
+      pids.delete(event.name)
+      onLoss()
+    }
     if (event.type === 'data-lost') leftOut.add(event.name)
     logEvent(log, event)
     watch.observe(event)
@@ -134,6 +140,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     }
     const first = await plansOf(starting.filter(({ isSpare }) => !isSpare))
     supervision.begin({ owner, recordPath, nodes: first })
+    options.onBegun?.()
     const slowerMs = indexingMs(Math.max(0, ...first.map(({ dataPath }) => databaseBytes(dataPath))))
     await watch.untilQuorum(
       starting.map(({ node }) => clientUrl(node)),
@@ -142,6 +149,7 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
     )
     // A node that is indexing years of sales would compete for the CPU with the till, which is still loading.
     const later = slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
+    onLoss = startSpare
     log.info(
       { 'event.action': 'cluster-started', 'event.duration_ms': Math.round(performance.now() - begun) },
       'the embedded cluster is ready',

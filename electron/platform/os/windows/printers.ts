@@ -1,4 +1,4 @@
-import { portNames } from '#shared/paper/printer'
+import { portNames } from '#shared/paper/port-names'
 import type { Printers } from '../model'
 import { native } from './native'
 import { spooler } from './spooler'

@@ -22,7 +22,6 @@ export function OrderedPerformance({
   const lines = order.lines.filter(line => line.eventId === eventId)
   const gone = order.goneLines.filter(line => line.eventId === eventId)
   const isAhead = state === 'coming' && lines.length > 0
-  const isReseated = lines.some(line => line.hasMoved)
   const { order: say, event } = words.guestText
   return (
     <section className={`${cardLook} grid gap-3 p-4`}>
@@ -42,10 +41,10 @@ export function OrderedPerformance({
         <Notice
           tone="warn"
           what={say.moved(momentOf(movedFrom))}
-          next={joined([reason, isReseated ? '' : say.staysValid, mayGiveUp ? say.mayGiveUp : ''], ' ')}
+          next={joined([reason, say.staysValid, mayGiveUp ? say.mayGiveUp : ''], ' ')}
         />
       )}
-      {isAhead && isReseated && <Notice tone="warn" what={say.newSeats} />}
+      {isAhead && lines.some(line => line.hasMoved) && <Notice tone="warn" what={say.newSeats} />}
       <ul className="grid gap-3 sm:grid-cols-2">
         {lines.map(line =>
           line.doorCode ? (

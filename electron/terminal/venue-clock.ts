@@ -124,8 +124,8 @@ export function createVenueClock(computer: Clock): VenueClock {
         }
         let listedOriginMs = originOf(clock)
         readTrusted(replica.state, recordedMs)
-        replica.onChange(({ presences, anew }) => {
-          readTrusted(replica.state)
+        replica.onChange(({ presences, anew, kinds }) => {
+          if (anew || kinds.has('config')) readTrusted(replica.state)
           // A snapshot's heartbeats may be old ones from tills that have since stopped.
           if (presences.size === 0 || anew) return
           hear(presences, replica.state, terminalId)

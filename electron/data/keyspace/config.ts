@@ -64,7 +64,8 @@ function setting<S extends z.ZodType>(
     repeats: [],
     ...overrides,
   })
-  return { ...kind, key: () => kind.key(name) }
+  const key = kind.key(name)
+  return { ...kind, key: () => key }
 }
 
 /** The settings. Each has its own schema and is stored under `config:<name>`, where TickETCD kept its static lists. */

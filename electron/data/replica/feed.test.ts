@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Feed, type FeedItem } from './feed'
 
 /** A counter, and the feed of its value. */
@@ -57,6 +57,41 @@ describe('a feed', () => {
     const { feed, add } = counted()
     for (let n = 0; n < 5; n++) add()
     expect(await take(feed.follow(resume, undefined), 1)).toMatchObject([{ kind: 'snapshot', revision: 15 }])
+  })
+
+  it.each([
+    [109, 'snapshot', 1_110],
+    [110, 'change', 111],
+  ])('remembers only the last thousand changes: from revision %i comes a %s', async (from, kind, revision) => {
+    const { feed, add } = counted()
+    for (let n = 0; n < 1_100; n++) add()
+    const resumed = feed.follow({ epoch: 'a', revision: from }, undefined)
+    expect(await take(resumed, 1)).toMatchObject([{ kind, revision }])
+  })
+
+  it('starts over for a page that resumes from before a skipped change', async () => {
+    const { feed, add } = counted()
+    add()
+    feed.skip(11)
+    add()
+    const resumed = feed.follow({ epoch: 'a', revision: 10 }, undefined)
+    expect(await take(resumed, 1)).toMatchObject([{ kind: 'snapshot', revision: 12 }])
+  })
+
+  it('is wanted from its first reader until a minute after the last has left', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const { feed } = counted()
+    expect(feed.isWanted).toBe(false)
+    const items = feed.follow(undefined, undefined)
+    await take(items, 1)
+    vi.advanceTimersByTime(90_000)
+    expect(feed.isWanted).toBe(true)
+    await items.return()
+    vi.advanceTimersByTime(59_000)
+    expect(feed.isWanted).toBe(true)
+    vi.advanceTimersByTime(1_000)
+    expect(feed.isWanted).toBe(false)
   })
 
   it('gives a page that reads too slowly one snapshot instead of everything it missed', async () => {

@@ -10,6 +10,11 @@ export type FeedItem<S, C> =
 
 /** How many changes a feed keeps, so that a page can catch up on just those that it missed while briefly disconnected. */
 const remembered = 1_000
+/** Older changes are dropped in batches, because each drop moves all the others. */
+const droppedAtOnce = 100
+
+/** How long after the last reader has left a page may still be reconnecting. */
+const reconnectsWithinMs = 60_000
 
 /** A reader this far behind gets one snapshot instead of everything it missed. */
 const queueLimit = 2_000
@@ -30,6 +35,7 @@ export class Feed<S, C> {
   #past: { revision: number; value: C }[] = []
   /** A reader at this revision or later can resume from `#past`. */
   #knownSince: number
+  #lastLeftAtMs = Number.NEGATIVE_INFINITY
 
   constructor(private readonly now: () => { epoch: string; revision: number; value: S }) {
     this.#knownSince = now().revision
@@ -44,10 +50,22 @@ export class Feed<S, C> {
     return this.#readers.size
   }
 
+  /** Whether a page is reading, or may soon resume. If not, the owner can `skip` a change instead of calculating it. */
+  get isWanted(): boolean {
+    return this.#readers.size > 0 || performance.now() - this.#lastLeftAtMs < reconnectsWithinMs
+  }
+
+  /** Leaves out a change while the feed is not wanted. A page that resumes from before it gets a snapshot. */
+  skip(revision: number): void {
+    this.#past.length = 0
+    this.#knownSince = revision
+  }
+
   publish(revision: number, value: C): void {
     this.#past.push({ revision, value })
     // Trim only at revision boundaries, because a resuming reader has every change in the revision that it resumes from.
-    while (this.#past.length > remembered) this.#knownSince = this.#past.shift()?.revision ?? this.#knownSince
+    if (this.#past.length >= remembered + droppedAtOnce)
+      this.#knownSince = this.#past.splice(0, droppedAtOnce).at(-1)?.revision ?? this.#knownSince
     for (const reader of this.#readers) {
       if (reader.queue.length >= queueLimit) reader.startOver = true
       else reader.queue.push({ revision, value })
@@ -102,6 +120,7 @@ export class Feed<S, C> {
       }
     } finally {
       this.#readers.delete(reader)
+      this.#lastLeftAtMs = performance.now()
       signal?.removeEventListener('abort', wakeUp)
     }
   }

@@ -85,7 +85,6 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
   const { connection, log, now } = options
   let state = emptyState()
   let epoch = ''
-  let watching: MirrorState | undefined
   const listeners = new Set<(touched: Touched, revision: number) => void>()
   const search = createEventSearch()
   const inventories = new Map<string, Feed<Inventory, InventoryChange>>()
@@ -177,12 +176,12 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
 
   const publishRows = (touched: Touched, revision: number) => {
     if (touched.events.size === 0) return
+    for (const eventId of touched.edited) search.update(eventId, state.inventories.get(eventId))
+    if (!events.isWanted) return events.skip(revision)
     const changed: EventSummary[] = []
     const removed: string[] = []
     for (const eventId of touched.events) {
-      const inventory = state.inventories.get(eventId)
-      if (touched.edited.has(eventId)) search.update(eventId, inventory)
-      const row = summarise(inventory, now())
+      const row = summarise(state.inventories.get(eventId), now())
       if (row) changed.push(row)
       else removed.push(eventId)
     }
@@ -209,9 +208,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
     log,
     onSnapshot: beginPicture,
     onChanges: takeChanges,
-    onState: next => {
-      watching = next
-    },
+    onState: () => {},
   })
 
   return {
@@ -222,7 +219,7 @@ export function createReplica(options: { connection: Connection; log: Log; now: 
       return epoch
     },
     get watching() {
-      return watching ?? mirrored.state
+      return mirrored.state
     },
     ready,
     events,

@@ -54,10 +54,10 @@ export class OrderBook {
   /** Books a payment once it has been taken. A charge that bought nothing becomes due under the payment's id. */
   receive(when: Occasion, { paymentId, status, amountMinor, isCreditTakenBack }: Payment): void {
     if (status === 'pending' || status === 'declined' || amountMinor === 0 || isCreditTakenBack) return
-    const whole = [{ paidMinor: amountMinor }, { [paymentId]: amountMinor }] as const
-    if (!(paymentId in this.balances.received)) this.move(when, {}, 'payer', 'credit', ...whole)
+    const whole = () => [{ paidMinor: amountMinor }, { [paymentId]: amountMinor }] as const
+    if (!(paymentId in this.balances.received)) this.move(when, {}, 'payer', 'credit', ...whole())
     if (status !== 'captured' && !this.hasRefund(paymentId))
-      this.move(when, { refund: paymentId }, 'credit', 'due', ...whole)
+      this.move(when, { refund: paymentId }, 'credit', 'due', ...whole())
   }
 
   /**

@@ -132,14 +132,19 @@ export function answerReaders(namespace: string) {
 }
 
 const endOfMessage = (reader: protobuf.Reader) => reader.uint32() + reader.pos
-/** 0 means no lease. */
+/** 0 means no lease. A bigint is formatted several times faster than a `Long`. */
 function leaseId(reader: protobuf.Reader): string | undefined {
-  const id = String(reader.int64())
-  return id === '0' ? undefined : id
+  const { high, low } = reader.int64() as protobuf.Long
+  return high || low ? String((BigInt(high) << 32n) | BigInt(low >>> 0)) : undefined
 }
 
-/** Revisions and versions stay far below 2^53. */
+/** Reads a varint without making a `Long`. Revisions and versions are never negative, and stay far below 2^53. */
 function number(reader: protobuf.Reader): number {
-  const { high, low } = reader.int64() as protobuf.Long
-  return high * 2 ** 32 + (low >>> 0)
+  let value = 0
+  for (let weight = 1; ; weight *= 128) {
+    const byte = reader.buf[reader.pos++]
+    if (byte === undefined) throw new RangeError('An answer from etcd ends within a number')
+    value += (byte & 127) * weight
+    if (byte < 128) return value
+  }
 }

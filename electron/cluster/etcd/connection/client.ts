@@ -39,11 +39,11 @@ const signInAgain: Interceptor = (options, nextCall) => {
   return call as ReturnType<Interceptor>
 }
 
-const ofEachCall = [requireLeader, signInAgain]
+const withSignIn = [requireLeader, signInAgain]
 
 /** Decodes a call's response with `read` instead of etcd3's decoder. grpc-js creates a new method definition for each call. */
 export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
-  ...ofEachCall,
+  ...withSignIn,
   (options, nextCall) => {
     options.method_definition.responseDeserialize = read
     return nextCall(options) as ReturnType<Interceptor>
@@ -53,6 +53,7 @@ export const decodedBy = (read: (bytes: Buffer) => unknown): Interceptor[] => [
 /** Options that stop etcd3 from retrying a call, hiding its error or continuing to work in the background. */
 export function clientOptions(endpoint: string, credentials: Credentials = {}): IOptions {
   const { username, password } = credentials
+  const interceptors = username === undefined ? [requireLeader] : withSignIn
   return {
     hosts: endpoint,
     ...(endpoint.startsWith('https:') && { credentials: certificatesOf(credentials) }),
@@ -62,7 +63,7 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
     defaultCallOptions: call =>
       call.isStream
         ? { interceptors: [requireLeader] }
-        : { interceptors: ofEachCall, deadline: Date.now() + limits.deadlineMs.read },
+        : { interceptors, deadline: Date.now() + limits.deadlineMs.read },
     grpcOptions: {
       'grpc.keepalive_time_ms': limits.keepaliveTimeMs,
       'grpc.keepalive_timeout_ms': limits.keepaliveTimeoutMs,
@@ -74,6 +75,8 @@ export function clientOptions(endpoint: string, credentials: Credentials = {}): 
       'grpc.max_reconnect_backoff_ms': limits.reconnectBackoffMs.max,
       // Stop grpc-js from resending refused calls automatically. Only `Hosts` decides when to retry.
       'grpc.enable_retries': 0,
+      // Nothing reads the statistics that grpc-js would otherwise keep for every call.
+      'grpc.enable_channelz': 0,
       'grpc.service_config_disable_resolution': 1,
       'grpc.client_idle_timeout_ms': limits.idleConnectionMs,
       // Otherwise clients with identical options would share a connection, and after a reset the client would reuse its

@@ -63,7 +63,7 @@ describe('a mirror', () => {
       ]),
     )
     expect(mirror.phases).toEqual(['snapshot', 'live'])
-    expect(mirror.state).toMatchObject({ revision, endpoint: connection.endpoints[0] })
+    expect(mirror.state).toEqual({ phase: 'live', endpoint: connection.endpoints[0] })
   })
 
   it('neither loses nor repeats an event when disconnected six times while catching up on 6,000', async () => {

@@ -20,6 +20,7 @@ export interface MirrorOptions {
   onSnapshot(): MirrorTarget
   /** Receives all the changes of one revision. Each revision is delivered exactly once, in order. */
   onChanges(revision: number, changes: KeyValueChange[]): void
+  /** Called when the phase or the member changes. */
   onState(state: MirrorState): void
 }
 
@@ -36,14 +37,11 @@ export interface MirrorTarget {
 export interface MirrorState {
   /** `snapshot`: reading everything; `live`: the watch is open; `reconnecting`: the data may be stale. */
   phase: 'snapshot' | 'live' | 'reconnecting'
-  /** When the phase began. */
-  since: Date
-  /** Everything up to this revision has been delivered; 0 before the first snapshot. */
-  revision: number
   endpoint: string | undefined
 }
 
 export interface Mirror {
+  /** Everything up to this revision has been delivered; 0 before the first snapshot. */
   readonly revision: number
   readonly state: MirrorState
   close(): void
@@ -59,17 +57,11 @@ export function mirror(options: MirrorOptions): Mirror {
   const closing = new AbortController()
   const { signal } = closing
   let cursor = 1
-  let state: MirrorState = {
-    phase: 'snapshot',
-    since: new Date(),
-    revision: 0,
-    endpoint: undefined,
-  }
+  let state: MirrorState = { phase: 'snapshot', endpoint: undefined }
 
   const update = (next: Partial<MirrorState>) => {
     if (signal.aborted) return
-    const since = next.phase && next.phase !== state.phase ? new Date() : state.since
-    state = { ...state, since, revision: cursor - 1, ...next }
+    state = { ...state, ...next }
     onState(state)
   }
 
@@ -118,7 +110,7 @@ export function mirror(options: MirrorOptions): Mirror {
         onOpen: endpoint => update({ endpoint }),
         onResponse: response => {
           deliver(response.changes)
-          update({ phase: 'live' })
+          if (state.phase !== 'live') update({ phase: 'live' })
         },
       })
       if (ended.next === 'nothing') throw new ClusterFailure('unavailable', ended.why, 'closed')

@@ -65,7 +65,7 @@ export function harnessHelp(measurements: Measurements): string {
 ${rows.join('\n')}
 
   --runs N           how many runs (the default is in brackets above)
-  --against FOLDER   alternates with another built checkout, and prints how many times better this one is
+  --against FOLDER   alternates with another built checkout, and prints a factor, which is above 1 if this one is better
   --orders N         how many past orders the venue has, where it has any`
 }
 
@@ -144,6 +144,6 @@ export function resultsOf(ours: readonly Figure[][], theirs: readonly Figure[][]
 function inWords({ what, unit, against, factor, ...ours }: Result): string {
   const shown = ({ median, low, high }: Estimate, after: string) =>
     `${median} ${after}`.trim() + (low < high ? ` [${low} to ${high}]` : '')
-  const comparison = against && factor && `against ${shown(against, unit)}: ${shown(factor, 'times better')}`
+  const comparison = against && factor && `against ${shown(against, unit)}: factor ${shown(factor, '')}`
   return `${what.padEnd(60)} ${shown(ours, unit).padEnd(30)} ${comparison ?? ''}`.trimEnd()
 }

@@ -62,12 +62,15 @@ describe('a feed', () => {
   it.each([
     [109, 'snapshot', 1_110],
     [110, 'change', 111],
-  ])('remembers only the last thousand changes: from revision %i comes a %s', async (from, kind, revision) => {
-    const { feed, add } = counted()
-    for (let n = 0; n < 1_100; n++) add()
-    const resumed = feed.follow({ epoch: 'a', revision: from }, undefined)
-    expect(await take(resumed, 1)).toMatchObject([{ kind, revision }])
-  })
+  ])(
+    'remembers only the last thousand changes: from revision %i comes a %s',
+    async (from, kind, revision) => {
+      const { feed, add } = counted()
+      for (let n = 0; n < 1_100; n++) add()
+      const resumed = feed.follow({ epoch: 'a', revision: from }, undefined)
+      expect(await take(resumed, 1)).toMatchObject([{ kind, revision }])
+    },
+  )
 
   it('starts over for a page that resumes from before a skipped change', async () => {
     const { feed, add } = counted()

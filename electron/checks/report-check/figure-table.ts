@@ -7,23 +7,31 @@ export interface Figure {
   amount: number
 }
 
+interface ReportFigures {
+  rows: Map<string, Figure[]>
+  columns: Set<string>
+  /** The row that was last added to. The tickets of an order mostly share their rows. */
+  last: Figure[] | undefined
+}
+
 /** Totals by report, row and column. A large venue adds to them millions of times, so no lookup builds a string. */
 export class FigureTable {
   /** In the order in which they were first added to. */
   readonly all: Figure[] = []
-  readonly #reports = new Map<ReportName, { rows: Map<string, Figure[]>; columns: Set<string> }>()
+  readonly #reports = new Map<ReportName, ReportFigures>()
 
   add(report: ReportName, row: string, amounts: Record<string, number>): void {
     let own = this.#reports.get(report)
     if (!own) {
-      own = { rows: new Map(), columns: new Set() }
+      own = { rows: new Map(), columns: new Set(), last: undefined }
       this.#reports.set(report, own)
     }
-    let figures = own.rows.get(row)
+    let figures = own.last?.[0]?.row === row ? own.last : own.rows.get(row)
     if (!figures) {
       figures = []
       own.rows.set(row, figures)
     }
+    own.last = figures
     for (const column in amounts) {
       let figure = inColumn(figures, column)
       if (!figure) {

@@ -1,3 +1,4 @@
+import { groupsOf } from '#shared/base/groups'
 import type { Event, TicketType } from '#shared/events/event'
 import type { Place } from '#shared/orders/order'
 import { noZone } from '#shared/reports/run-reports'
@@ -18,12 +19,7 @@ const topOf = (types: readonly TicketType[]) =>
   )
 
 function byEvent<Item extends { eventId: string }>(items: readonly Item[]): (eventId: string) => Item[] {
-  const groups = new Map<string, Item[]>()
-  for (const item of items) {
-    const group = groups.get(item.eventId) ?? []
-    groups.set(item.eventId, group)
-    group.push(item)
-  }
+  const groups = groupsOf(items, item => item.eventId)
   return eventId => groups.get(eventId) ?? []
 }
 

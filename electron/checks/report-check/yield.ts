@@ -1,6 +1,7 @@
+import { groupsOf } from '#shared/base/groups'
 import { visitAll } from '../../platform/visit-all'
 import type { Calendar } from './calendar'
-import { priceNameOf, type TicketEntry, takingsOf } from './entries'
+import { priceNameOf, takingsOf } from './entries'
 import type { FigureTable } from './figure-table'
 import type { CheckedOrder } from './orders'
 import { placesOf, type StoredProgramme } from './places'
@@ -31,15 +32,10 @@ export async function addYield(
       for (const [{ zone, topMinor }, capacity] of offered)
         add(zone, { capacity, potential: capacity * topMinor })
 
-  const byDay = new Map<string, TicketEntry[]>()
-  await visitAll(orders, ({ entries }) => {
-    for (const entry of entries) {
-      const { day } = when(entry)
-      const own = byDay.get(day) ?? []
-      byDay.set(day, own)
-      own.push(entry)
-    }
-  })
+  const byDay = groupsOf(
+    orders.flatMap(({ entries }) => entries),
+    entry => when(entry).day,
+  )
   const soFar = new Map<string, { sold: number; sales: number }>()
   for (const day of [...byDay.keys()].sort()) {
     const begun = new Set<string>()

@@ -22,7 +22,7 @@ export const sellingNotes: NamedNote[] = [
       if (left) facts.keptSeats.set(claimKeyOf({ ...left, eventId }), block)
     } else
       addClaim(facts, {
- key,
+        key,
         eventId,
         areaId,
         slot,

@@ -3,7 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Figure, Setting } from '../../electron/tools/bench/harness'
 import { atCounter } from './at-counter'
 
-const settleMs = 20_000
+/** Long enough for the reporting process to end, which it does after five idle minutes. */
+const settleMs = 340_000
 const restMs = 60_000
 /** Linux counts processor time in hundredths of a second. */
 const tickMs = 10
@@ -25,7 +26,7 @@ interface Cost {
   processorMs: number
 }
 
-/** Leaves the counter open in Electron for a minute, and totals the resource usage of all processes. Requires Linux's /proc. */
+/** Leaves the counter open in Electron, and totals what all processes use in a minute. Requires Linux's /proc. */
 export function measureRest({ checkout, say }: Setting): Promise<Figure[]> {
   return atCounter(checkout, async (_counter, pid) => {
     say(`resting for ${(settleMs + restMs) / 1_000} s`)

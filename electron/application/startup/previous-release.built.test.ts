@@ -16,7 +16,9 @@ import { smallVenue } from '../../tools/testing/venue'
 const { eventId, hall } = smallVenue
 const dayMs = 86_400_000
 const addedReports = ['added-tax', 'advance', 'by-channel', 'receivables', 'stripe-by-till', 'upcoming']
-const earlierReports = reportNames.filter(name => !addedReports.includes(name))
+/** `seats-packed` repeats `seats` in lists whose order is arbitrary. */
+const allReports = reportNames.filter(name => name !== 'seats-packed')
+const earlierReports = allReports.filter(name => !addedReports.includes(name))
 const patiently = { timeout: 60_000, interval: 500 }
 
 /** A time zone in which it is about noon, so that no business day ends during the test. */
@@ -25,7 +27,7 @@ function zoneAtNoon(): string {
   return `Etc/GMT${hoursWest < 0 ? '' : '+'}${hoursWest}`
 }
 
-/** The rows of these reports, for the whole venue and for one performance. */
+/** These reports, for the whole venue and for one performance. The rows are sorted, because ties have no fixed order. */
 async function reportsAt(till: Computer, names: ReportName[]) {
   const day = (days: number) => new Date(Date.now() + days * dayMs).toISOString().slice(0, 10)
   const period = { from: day(-2), until: day(30) }
@@ -33,7 +35,8 @@ async function reportsAt(till: Computer, names: ReportName[]) {
   const pages = await until(`${till.name} has its reports`, () =>
     till.asAdmin(page => page.reports.read(questions)),
   )
-  return pages.flatMap(({ reports }) => reports)
+  const reports = pages.flatMap(page => page.reports)
+  return reports.map(({ name, rows }) => ({ name, rows: rows.toSorted() }))
 }
 
 /**
@@ -46,7 +49,7 @@ async function expectSameReports(updated: Computer, older: Computer, orders: num
       const [now, before] = await Promise.all([updated, older].map(till => reportsAt(till, earlierReports)))
       const cut = now?.map(({ name, rows }, n) => ({
         name,
-        rows: rows.map(row => row.slice(0, before?.[n]?.rows[0]?.length)),
+        rows: rows.map(row => row.slice(0, before?.[n]?.rows[0]?.length)).toSorted(),
       }))
       expect(cut).toEqual(before)
       return before?.find(({ name }) => name === 'orders')?.rows.length
@@ -95,16 +98,16 @@ it.skipIf(!mayMakeNetworks() || !canRunBeside(previousRelease.commit))(
     const enable = () => hatch.asAdmin(page => page.settings.raiseFormatVersion({}))
     await expect(enable()).rejects.toMatchObject({ code: 'OLDER_TILLS', data: { terminalIds: ['T01'] } })
     await expectSameReports(hatch, office, 11)
-    const reports = await reportsAt(hatch, reportNames)
+    const reports = await reportsAt(hatch, allReports)
 
     await update(office)
-    expect(await reportsAt(office, reportNames)).toEqual(reports)
+    expect(await reportsAt(office, allReports)).toEqual(reports)
     const wanted = startingMethod('cheque', 'own:cheque', catalogues.en.paymentMethodsText.starts.cheque)
     const addCheques = () => office.asAdmin(page => page.settings.setPaymentMethod({ wanted }))
     await expect(addCheques()).rejects.toMatchObject({ code: 'HOUSE_NOT_RAISED' })
     await until('the new features are enabled', enable)
     await until('the venue takes cheques', addCheques)
-    for (const till of [office, hatch]) expect(await reportsAt(till, reportNames)).toEqual(reports)
+    for (const till of [office, hatch]) expect(await reportsAt(till, allReports)).toEqual(reports)
 
     await office.asAdmin(async page => {
       const sale = newSale()

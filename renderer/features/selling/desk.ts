@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { useShallow } from 'zustand/shallow'
-import type { TicketType } from '#shared/events/event'
+import type { Price } from '#shared/events/event'
 import type { SeatingExplanation } from '#shared/selling/why-best'
 import { exchangeInForce } from '../../sale/exchange/exchange-store'
 import { currentBill, notify, undoing, useExchange, useNotice, useTill } from '../../sale/page-till'
@@ -36,7 +36,7 @@ export interface Gathering {
   /** How many wheelchair places were requested earlier but were not available. */
   lacking?: number | undefined
   /** What the basket calls these seats while they are pending, even if another event is opened in the meantime. */
-  names: { eventName: string; eventStart: string; type: TicketType }
+  names: { eventName: string; eventStart: string; ticketName: string; prices: readonly Price[] }
 }
 
 /** The cashier's selections and typed input. None of it is sent to the terminal. */

@@ -20,7 +20,7 @@ type ShownGroup = Omit<BillGroup, 'lines'> & { lines: ShownLine[] }
 export function withPending(held: readonly BillGroup[], pending: readonly Gathering[]): ShownGroup[] {
   const groups: ShownGroup[] = held.map(group => ({ ...group, lines: foldedLines(group.lines) }))
   for (const { eventId, ticketType, priceTypes, names } of pending) {
-    const { eventName, eventStart, type } = names
+    const { eventName, eventStart, ticketName, prices } = names
     const group = groups.find(known => known.eventId === eventId) ?? {
       eventId,
       eventName,
@@ -28,9 +28,9 @@ export function withPending(held: readonly BillGroup[], pending: readonly Gather
       lines: [],
     }
     if (!groups.includes(group)) groups.push(group)
-    for (const price of type.prices) {
+    for (const price of prices) {
       const count = priceTypes.filter(priceType => priceType === price.priceType).length
-      const detail = `${named(type.name)} · ${named(price.name)}`
+      const detail = `${named(ticketName)} · ${named(price.name)}`
       const folded = group.lines.findLast(
         line =>
           line.kind === 'folded' &&

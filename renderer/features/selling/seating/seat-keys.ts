@@ -73,7 +73,12 @@ export function addSeats(
       priceTypes: [...(own?.priceTypes ?? []), ...Array<string>(count).fill(priceType)],
       accessible: (own?.accessible ?? 0) + accessible,
       lacking: lacking ?? own?.lacking,
-      names: { eventName: inventory.event.name, eventStart: inventory.event.start, type: chosen.type },
+      names: {
+        eventName: inventory.event.name,
+        eventStart: inventory.event.start,
+        ticketName: chosen.type.name,
+        prices: chosen.type.prices,
+      },
     },
   }))
   queue = queue.then(holdNow)

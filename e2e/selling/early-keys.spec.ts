@@ -167,9 +167,10 @@ test('a click after a queued Enter applies to the next customer', async ({ count
   await slowLine(page, 600)
   await pressAtOnce(page, 'F1', 'Enter')
   await page.locator('[aria-keyshortcuts=F2]').click()
-  await expect(counter.lastSale).toContainText('paid €38')
   await counter.expectTotal('€19.00')
   await counter.empty()
+  // The last sale's amount is hidden while the next customer has tickets.
+  await expect(counter.lastSale).toContainText('paid €38')
 })
 
 test('digits typed after submitting a form set the next customer’s ticket quantity', async ({ counter }) => {

@@ -32,12 +32,15 @@ async function timeUntilDrawn(page: Page, open: () => Promise<unknown>): Promise
   })
 }
 
-/** Runs in the page. */
+/** Runs in the page. It must not define a named function, because tsx wraps those in a helper that the page lacks. */
 function watch(main: Element) {
   const times = { clicked: Number.POSITIVE_INFINITY, changed: 0, drawn: 0 }
-  const onInput = ({ timeStamp }: Event) =>
-    Object.assign(times, { clicked: Math.min(times.clicked, timeStamp) })
-  for (const type of ['click', 'input']) addEventListener(type, onInput, { capture: true, once: true })
+  for (const type of ['click', 'input'])
+    addEventListener(
+      type,
+      ({ timeStamp }) => Object.assign(times, { clicked: Math.min(times.clicked, timeStamp) }),
+      { capture: true, once: true },
+    )
   const changes = new MutationObserver(() => {
     times.changed = performance.now()
     // A timer set during a frame fires after that frame's layout and paint.

@@ -13,7 +13,7 @@ import type { ClusterAccess } from '../../cluster/etcd/access/model'
 import { openLog } from '../../platform/logging'
 import type { Log } from '../../platform/logging/log'
 import { serveOrders } from '../../platform/processes/control'
-import { saveCodeCache, openCodeCache } from './code-cache'
+import { openCodeCache, saveCodeCache } from './code-cache'
 import type { Flags } from './flags'
 
 /** The result of a launch in which this process owns the data folder, has opened the log and is starting its nodes. */

@@ -34,3 +34,9 @@ it('counts a higher rate as better', () => {
 it('gives no factor for a figure that the other checkout lacks', () => {
   expect(resultsOf(runs([1]), runs([2], { what: 'stop' }))[0]).not.toHaveProperty('factor')
 })
+
+it('shows the other checkout’s figure without a factor if ours is zero', () => {
+  const [result] = resultsOf(runs([0]), runs([121]))
+  expect(result?.against?.median).toBe(121)
+  expect(result).not.toHaveProperty('factor')
+})

@@ -137,13 +137,16 @@ export function resultsOf(ours: readonly Figure[][], theirs: readonly Figure[][]
     const [here, there] = [seenIn(ours), seenIn(theirs)]
     if (there.length !== here.length) return { what, unit, ...estimate(here) }
     const factors = here.map((seen, run) => (seen / (there[run] ?? Number.NaN)) ** (moreIsBetter ? 1 : -1))
-    return { what, unit, ...estimate(here), against: estimate(there), factor: estimate(factors) }
+    // A figure of zero has no factor.
+    const factor = factors.every(Number.isFinite) && { factor: estimate(factors) }
+    return { what, unit, ...estimate(here), against: estimate(there), ...factor }
   })
 }
 
 function inWords({ what, unit, against, factor, ...ours }: Result): string {
   const shown = ({ median, low, high }: Estimate, after: string) =>
     `${median} ${after}`.trim() + (low < high ? ` [${low} to ${high}]` : '')
-  const comparison = against && factor && `against ${shown(against, unit)}: factor ${shown(factor, '')}`
+  const comparison =
+    against && `against ${shown(against, unit)}${factor ? `: factor ${shown(factor, '')}` : ''}`
   return `${what.padEnd(60)} ${shown(ours, unit).padEnd(30)} ${comparison ?? ''}`.trimEnd()
 }

@@ -270,6 +270,14 @@ describe('a reported outcome', () => {
     ])
   })
 
+  it('may be repeated by a background job after recovery found it undone, unless a window asked for it', () => {
+    const step: Subject = { does: 'change-order', orderId: 'o1', operationId: 'p1' }
+    const seen = steps([ticketType()], open, commit, [order('o1', [1], { operations: ['p1'] })])
+    const undone = { ...attempt(step, 'refused', [1_250, 1_260]), operation: 'recover' }
+    expect(broken(seen, [undone])).toEqual([])
+    expect(broken(seen, [attempt(step, 'unknown', [1_210, 1_220]), undone])).toEqual(['told-no-and-done'])
+  })
+
   it('may carry an earlier mark that was observed late', () => {
     const changes: Subject = { does: 'change-basket', basketId: 'b1' }
     const freed = [gone(claimKey(2)), basket('b1', [1], 's2')]

@@ -164,9 +164,17 @@ function violationOf({ id, attempts, effects }: AttemptGroup): ChaosViolation | 
   // After a refused release, the basket can still expire or be ended by a supervisor. A deleted key does not record who
   // deleted it.
   if (attempts.some(({ subject }) => subject.does === 'close-basket')) return undefined
+  if (attempts.every(isRecoveredStep)) return undefined
   const last = lastWord(attempts)
   return last?.outcome === 'refused' ? { rule: 'told-no-and-done', counts: 'duplicated', about } : undefined
 }
+
+/**
+ * A step that only recovery reports came from a background job, such as the one that cancels a performance. The job
+ * repeats it under the same id until it is done, and those attempts are not recorded.
+ */
+const isRecoveredStep = ({ operation, subject }: ChaosAttempt) =>
+  operation === 'recover' && subject.does === 'change-order'
 
 /** The last attempt with a definite outcome. Undefined if an attempt with an unknown outcome overlaps or follows it. */
 function lastWord(attempts: readonly ChaosAttempt[]): ChaosAttempt | undefined {

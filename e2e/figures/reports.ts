@@ -1,12 +1,10 @@
-import { execFile } from 'node:child_process'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
-import { defaultNamespace, keyspace } from '../../electron/data/keyspace'
 import { countOf } from '../../electron/tools/bench/flags'
-import { commandOf, type Figure, type Run, type Setting } from '../../electron/tools/bench/harness'
-import { startCluster, type TestCluster } from '../../electron/tools/testing/cluster'
+import type { Figure, Run, Setting } from '../../electron/tools/bench/harness'
+import { startCluster } from '../../electron/tools/testing/cluster'
 import { launchBrowser, startBrowserTill } from '../drivers/browser-host'
+import { adminOf, lastDay, populate } from '../drivers/past-years'
 import { temporaryDataDir } from '../drivers/till'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -50,8 +48,6 @@ function watch(main: Element) {
   return { main, times, changes }
 }
 
-/** The till's clock is set to the last day of sales, so that the "today" and "ahead" views have a full set of data. */
-const lastDay = '2025-12-31'
 const patienceMs = 20 * 60_000
 
 /** Fills a venue with five years of orders, and times every report view from click to render. */
@@ -65,6 +61,7 @@ export async function prepareReports({ checkout, values, running, say }: Setting
   await populate(checkout, cluster, orders, dataDir)
   const till = await startBrowserTill(running.add(await launchBrowser()), dataDir, {
     endpoints: [...cluster.endpoints],
+    // On the last day of sales, the "today" and "ahead" views have a full set of data.
     clockShiftMs: Date.parse(`${lastDay}T22:00Z`) - Date.now(),
     hostScript: join(checkout, 'out', 'main', 'host.js'),
   })
@@ -76,36 +73,6 @@ export async function prepareReports({ checkout, values, running, say }: Setting
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Reports' }).click()
   await page.getByText(/^As of/).waitFor()
   return () => timeViews(page, say)
-}
-
-/** A smaller venue has fewer events and customers too. */
-async function populate(
-  checkout: string,
-  { endpoints }: TestCluster,
-  orders: number,
-  dataDir: string,
-): Promise<void> {
-  const scaled = (full: number, least: number) => Math.max(least, Math.round((full * orders) / 142_000))
-  const flags = {
-    events: scaled(1_500, 20),
-    users: scaled(10_000, 1_000),
-    purchases: orders,
-    seed: 5,
-    from: '2021-01-01',
-    to: lastDay,
-    endpoints: endpoints.join(),
-    'data-dir': dataDir,
-  }
-  const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
-  await promisify(execFile)(process.execPath, [commandOf(checkout), 'populate', ...args])
-}
-
-async function adminOf(cluster: TestCluster): Promise<string> {
-  for await (const { kvs } of cluster.connection(defaultNamespace).pages(keyspace.user.prefix())) {
-    const admin = kvs.find(kv => keyspace.user.read(kv).role === 'admin')
-    if (admin) return admin.key.slice(keyspace.user.prefix().length)
-  }
-  throw new Error('The house has no admin.')
 }
 
 async function timeViews(page: Page, say: Setting['say']): Promise<Figure[]> {

@@ -34,10 +34,8 @@ export const reportFilter = z.strictObject({
   ...customerFilter.shape,
   /** The earlier production to compare each production with. Only the `upcoming` report uses it. */
   against: z.record(id, id).optional(),
-  /** The maximum number of rows in the `customers` report. */
-  mostCustomers: z.number().int().min(1).optional(),
-  /** The maximum number of rows in the `journal` report. */
-  mostLines: z.number().int().min(1).optional(),
+  /** The maximum number of rows in each report. */
+  mostRows: z.number().int().min(1).optional(),
   /** The name of a ticket type, in any event. Only the `stock` report uses it. */
   ticket: z.string().max(80).optional(),
   /** The fields below filter the page to a single bar in a report's chart. */
@@ -75,7 +73,7 @@ const rows = z.array(z.array(value))
 const report = z.looseObject({
   name: z.enum(reportNames),
   rows,
-  /** With `mostLines`: the number of rows in the whole journal, and a row for each account with its totals. */
+  /** Set if `mostRows` applies: the number of all the rows, and a row with their totals. The journal has one for each account. */
   whole: z.looseObject({ count: z.number().int(), totals: rows }).optional(),
 })
 

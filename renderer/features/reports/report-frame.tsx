@@ -7,7 +7,7 @@ import { ExportMenu, type ExportMenuProps } from './export/export-menu'
 import { useOpenPage } from './open-page'
 import { ReportHead, Stamp } from './report-head'
 import { ReportTable, type ReportTableProps } from './table/report-table'
-import { rowsOf, type useReports } from './use-reports'
+import { rowsOf, type useReports, wholeOf } from './use-reports'
 
 /** The scrolling area beside the sidebar. It is a block in print, because Chromium overlaps rows after a page break. */
 export const frameLook =
@@ -51,16 +51,14 @@ interface TableFrameProps
     Pick<ReportTableProps, 'hrefOf' | 'meanings'> {
   /** Shown instead of the children and the table if there are no rows. */
   empty: ReactNode
-  /** The table lacks rows, so it cannot be exported. */
-  isPartial?: boolean
 }
 
 /** A view that ends in a report's table, which can be exported. */
 export function TableFrame(props: TableFrameProps) {
-  const { reading, page, name, told, hrefOf, meanings, empty, isPartial, children } = props
+  const { reading, page, name, told, hrefOf, meanings, empty, readAll, children } = props
   const { title } = useOpenPage().text
   const rows = rowsOf(page, name)
-  const action = page && rows.length > 0 && !isPartial && <ExportMenu {...props} page={page} />
+  const action = page && rows.length > 0 && <ExportMenu {...props} page={page} />
   return (
     <ReportFrame {...props} action={action}>
       {rows.length === 0 ? (
@@ -74,7 +72,10 @@ export function TableFrame(props: TableFrameProps) {
               rows.length > 5 ? 'min-h-64' : 'shrink-0',
             )}
           >
-            <ReportTable {...{ name, title, rows, told, hrefOf, meanings }} />
+            <ReportTable
+              {...{ name, title, rows, told, hrefOf, meanings, readAll }}
+              whole={wholeOf(page, name)}
+            />
           </Card>
         </>
       )}

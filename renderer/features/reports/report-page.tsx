@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { Callout } from '../../ui/banner'
 import { reportsText } from '../../ui/text/later'
 import { ChartCard } from './charts/chart'
-import { chartOf } from './charts/chart-data'
+import { chartOf, chartsFirstRows } from './charts/chart-data'
 import { FilterBar } from './filter/filter-bar'
 import { useChoices } from './filter/use-choices'
 import { NothingToShow } from './nothing-to-show'
@@ -14,8 +14,9 @@ import { chosenIn, marksIn } from './rules/choices'
 import { subjectOf } from './rules/narrowed'
 import { periodText } from './rules/period-text'
 import { shownIn } from './rules/shown'
+import { useTable } from './table/use-table'
 import { useAsked } from './use-asked'
-import { rowsOf, useReports } from './use-reports'
+import { rowsOf, wholeOf } from './use-reports'
 import { useTelling, useVenueMoment } from './use-venue'
 
 /** The orders of one payment method show payments instead of sales, so their columns are other figures. */
@@ -40,21 +41,24 @@ export function ReportPage() {
   const onlyDate = spec.needsEvent && production?.dates.length === 1 && production.dates[0]
   const filter = { ...filterOf(asked, usual, today), ...(onlyDate && { eventId: onlyDate.eventId }) }
   const lacksEvent = spec.needsEvent && !filter.eventId
-  const reading = useReports(lacksEvent ? [] : [{ names: [name], filter }])
+  const needsAll = Boolean(spec.Totals || spec.isCut || (plan && !chartsFirstRows(plan)))
+  const { readAll, ...reading } = useTable(name, lacksEvent ? [] : [{ names: [name], filter }], needsAll)
   const page = reading.pages?.[0]
   const rows = rowsOf(page, name)
+  const count = wholeOf(page, name)?.count
   const told = useTelling(page?.currency)
   const { until } = filter
   const chart = useMemo(
     () =>
-      plan && chartOf({ name, plan, rows, until, told, hrefOf: chartLink, markOf: marksIn(name, choices) }),
-    [name, plan, rows, until, told, chartLink, choices],
+      plan &&
+      chartOf({ name, plan, rows, count, until, told, hrefOf: chartLink, markOf: marksIn(name, choices) }),
+    [name, plan, rows, count, until, told, chartLink, choices],
   )
   const days = isOfNow ? reportsText.filter.asItStands : periodText(period, today)
   const when = subjectOf({ event: label, ticket: spec.choosesTicket && asked.ticket, days }, asked)
   return (
     <TableFrame
-      {...{ reading, page, name, told, when, chart }}
+      {...{ reading, page, name, told, when, chart, readAll }}
       event={label}
       days={isOfNow ? undefined : filter}
       hrefOf={rowLink}

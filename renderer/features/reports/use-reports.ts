@@ -12,21 +12,25 @@ export const useLive = create<{ isLive: boolean }>(() => ({ isLive: true }))
 /** The refresh interval. Faster updates would be too quick to read. */
 const betweenReadsMs = 3_000
 
-const read = async (questions: string) => ({
-  questions,
-  pages: questions === '[]' ? [] : await terminal.reports.read(JSON.parse(questions) as ReportQuestion[]),
-})
+async function read(questions: string, mostRows: number | undefined) {
+  const limited = (JSON.parse(questions) as ReportQuestion[]).map(({ names, filter }) => ({
+    names,
+    filter: { ...filter, ...(mostRows && { mostRows }) },
+  }))
+  return { questions, pages: limited.length === 0 ? [] : await terminal.reports.read(limited) }
+}
 
 /**
  * Reads reports at a single revision, and reloads them after a sale while the page is visible.
+ * @param mostRows limits each report's rows. Changing it only refreshes the pages, so they do not count as old.
  * @returns one page per query. The previous pages are kept until the new ones arrive. If they belong to earlier queries,
  * `isOld` is true and `answered` holds those queries. `isWaiting` is true until the first response to the current queries
  * arrives.
  */
-export function useReports(questions: readonly ReportQuestion[]) {
+export function useReports(questions: readonly ReportQuestion[], mostRows?: number) {
   const { state, answer, run } = useLatest(read)
   const text = JSON.stringify(questions)
-  const again = useCallback(() => void run(text), [run, text])
+  const again = useCallback(() => void run(text, mostRows), [run, text, mostRows])
   useEffect(again, [again])
   useReadingOnChange(answer?.pages[0]?.revision, state.status !== 'busy', again)
   const isAnswered = answer?.questions === text
@@ -69,4 +73,9 @@ function useReadingOnChange(shown: number | undefined, isFree: boolean, again: (
 /** The rows of one of a page's reports. */
 export function rowsOf(page: ReportPage | undefined, name: ReportName) {
   return page?.reports.find(report => report.name === name)?.rows ?? []
+}
+
+/** The number and totals of all of a report's rows, if the page has only the first ones. */
+export function wholeOf(page: ReportPage | undefined, name: ReportName) {
+  return page?.reports.find(report => report.name === name)?.whole
 }

@@ -118,7 +118,7 @@ it.each<[Partial<ReportFilter>, string]>([
   [{ visit: 'first', productionId: 'old' }, 'Ann Bob Cy'],
   [{ visit: 'first', productionId: 'tour', currency: 'JPY' }, ''],
   [{ from: '2001-01-01', until: '2001-12-31' }, ''],
-  [{ mostCustomers: 1 }, 'Cy'],
+  [{ mostRows: 1 }, 'Cy'],
 ])('lists by %j', async (filter, names) => {
   const rows = await venue.read('customers', { ...always, ...filter })
   expect(rows.map(({ name }) => name).join(' ')).toBe(names)
@@ -126,7 +126,7 @@ it.each<[Partial<ReportFilter>, string]>([
 
 it('totals the whole list, however few rows are read', async () => {
   const sums = (filter: Partial<ReportFilter>) => venue.read('audience', { ...always, ...filter })
-  expect(await sums({ mostCustomers: 1 })).toMatchObject([{ customers: 5, once: 3, returned: 1, saidYes: 1 }])
+  expect(await sums({ mostRows: 1 })).toMatchObject([{ customers: 5, once: 3, returned: 1, saidYes: 1 }])
   expect(await sums({ consent: 'post' })).toMatchObject([{ customers: 0, saidYes: 0 }])
 })
 

@@ -70,14 +70,13 @@ function listed(filter: ReportFilter): string {
 const listedWithSums = (filter: ReportFilter) => `${listed(filter)}
     SELECT * EXCLUDE (agrees), count(*) OVER (), count_if(visits = 1) OVER ()::INTEGER, count_if(visits > 1) OVER ()::INTEGER,
       sum(spent) OVER ()::BIGINT, count_if(agrees) OVER ()::INTEGER
-    FROM listed ORDER BY spent DESC, name, username ${filter.mostCustomers ? 'LIMIT $mostCustomers' : ''}`
+    FROM listed ORDER BY spent DESC, name, username`
 
 const sumsAt = Object.keys(audienceReports.customers).length
 
 export const sharedAudienceRows: SharedRows = {
-  customers: rows => ({ rows: rows.map(row => row.slice(0, sumsAt)) }),
-  audience: ([first]) => ({
-    rows: [first?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
+  audience: found => ({
+    rows: [found.rows(1)[0]?.slice(sumsAt) ?? Object.keys(audienceReports.audience).map(() => 0)],
   }),
 }
 
@@ -88,7 +87,7 @@ export const audienceQueries = {
   'first-visits': `${visited}
     SELECT production_id, title, day, came, newcomers, newcomers / came, returned
     FROM (
-      SELECT min(night) AS night, count(DISTINCT person) AS came, count_if(night = first_night) AS newcomers,
+      SELECT min(night) AS night, list_unique(list(person)) AS came, count_if(night = first_night) AS newcomers,
         count_if(night = first_night AND visits > 1) AS returned
       FROM booked JOIN (FROM nights SEMI JOIN chosen_events USING (event_id)) USING (night) JOIN visited USING (person)
       WHERE has_begun GROUP BY production_id

@@ -3,7 +3,7 @@ import { tillElsewhere } from '#shared/orders/elsewhere'
 import { type Account, accountNames, owedAccounts } from '#shared/reports/accounts'
 import type { ReportFilter } from '#shared/reports/contract'
 import { isAllTime } from './all-time'
-import type { SharedRows } from './shared-rows'
+import type { Found, SharedRows } from './shared-rows'
 import { addedPercent, lines, methodIs } from './transfers'
 
 const quoted = (texts: readonly string[]) => texts.map(text => `'${text}'`).join(', ')
@@ -85,29 +85,34 @@ const owed = `,
 const shortBooks = `${lines()} ${journal} ${owed}, whole AS MATERIALIZED (${journalRows})
     SELECT part, lines, day, account, rate, amount, what, detail, tax, corrects
     FROM (
-      SELECT 'first' AS part, * FROM (FROM whole ORDER BY ${journalOrder} LIMIT $mostLines)
+      SELECT 'first' AS part, * FROM (FROM whole ORDER BY ${journalOrder} LIMIT $mostRows)
       UNION ALL BY NAME SELECT 'total' AS part, count(*) AS lines, account, sum(amount) AS amount, sum(tax) AS tax,
         min((day, corrects)) FILTER (account LIKE 'own:%') AS appears FROM whole GROUP BY account
       UNION ALL BY NAME SELECT 'owed' AS part, list_position([${quoted(owedAccounts)}], account) AS place, * FROM owed)
     ORDER BY part, place, appears, ${journalOrder}`
 
-const partOf = (rows: unknown[][], part: 'first' | 'total' | 'owed') =>
-  rows.filter(([own]) => own === part).map(([, lines, ...row]) => ({ lines: Number(lines), row }))
+const partOf = (found: Found, part: 'first' | 'total' | 'owed') =>
+  found
+    .rows()
+    .filter(([own]) => own === part)
+    .map(([, lines, ...row]) => ({ lines: Number(lines), row }))
 
 export const sharedBookRows: SharedRows = {
-  journal(rows, { mostLines }) {
-    if (!mostLines) return { rows }
-    const totals = partOf(rows, 'total')
+  journal(found, { mostRows }) {
+    if (!mostRows) return { rows: found.rows() }
+    const totals = partOf(found, 'total')
     return {
-      rows: partOf(rows, 'first').map(({ row }) => row),
+      rows: partOf(found, 'first').map(({ row }) => row),
       whole: {
         count: totals.reduce((sum, { lines }) => sum + lines, 0),
         totals: totals.map(({ row }) => row),
       },
     }
   },
-  owed: (rows, { mostLines }) => ({
-    rows: mostLines ? partOf(rows, 'owed').map(({ row: [, account, , amount] }) => [account, amount]) : rows,
+  owed: (found, { mostRows }) => ({
+    rows: mostRows
+      ? partOf(found, 'owed').map(({ row: [, account, , amount] }) => [account, amount])
+      : found.rows(),
   }),
 }
 
@@ -134,7 +139,7 @@ export const bookQueries = {
     SELECT day, account, rate, amount, what, detail FROM bookings
     WHERE ${inPeriod} AND amount <> 0 ORDER BY day, ${inOrder(accountNames)}, what, detail, rate`,
   journal: (filter: ReportFilter) =>
-    filter.mostLines ? shortBooks : `${linesFor(filter)} ${journal} ${journalRows} ORDER BY ${journalOrder}`,
+    filter.mostRows ? shortBooks : `${linesFor(filter)} ${journal} ${journalRows} ORDER BY ${journalOrder}`,
   // The totals do not depend on the lines' subjects, and there are far fewer lines without them.
   tax: (filter: ReportFilter) => `${linesFor(filter)} ${journalBy('NULL::VARCHAR')}
     SELECT rate, sum(tax - amount), -sum(tax), -sum(amount), -sum(if(corrects IS NULL, 0, tax))
@@ -147,8 +152,8 @@ export const bookQueries = {
   'closed-months': `
     SELECT last_day, closed_at, coalesce(name, username) FROM closed_months LEFT JOIN people USING (username)
     ORDER BY last_day DESC`,
-  owed: ({ mostLines }: ReportFilter) =>
-    mostLines ? shortBooks : `${lines()} ${owed} FROM owed ORDER BY ${inOrder(owedAccounts)}`,
+  owed: ({ mostRows }: ReportFilter) =>
+    mostRows ? shortBooks : `${lines()} ${owed} FROM owed ORDER BY ${inOrder(owedAccounts)}`,
   safe: `
     SELECT coalesce(sum(amount) FILTER (day <= $until::DATE), 0), coalesce(sum(amount), 0),
       coalesce(sum(amount) FILTER (is_count AND day BETWEEN $from::DATE AND $until::DATE), 0)

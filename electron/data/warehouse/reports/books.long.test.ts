@@ -32,7 +32,7 @@ const { eventId } = smallVenue
 
 /** Checks the first lines, totals and liabilities that the accounting page asks for against the whole journal. */
 async function expectShortJournalToAgree(keys: Connection, filter: ReportFilter) {
-  const questions = [filter, { ...filter, mostLines: 3 }].map(own => ({
+  const questions = [filter, { ...filter, mostRows: 3 }].map(own => ({
     names: ['journal' as const, 'owed' as const],
     filter: own,
   }))

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { businessDays } from '#shared/base/business-day'
+import type { ReportFilter } from '#shared/reports/contract'
 import { reportNames } from '#shared/reports/reports'
 import { areas, events, orders, payments, tickets } from '../schema/tables'
 import { openStore } from '../store'
@@ -31,14 +32,14 @@ const sales = ['card', 'cash', 'gift'].map(method => ({
   price_key: `${method}-night:seat:adult`,
 }))
 
-async function reportsOf(rows: typeof sales) {
+async function reportsOf(rows: typeof sales, more: Partial<ReportFilter> = {}) {
   const store = await openStore(':memory:', 'UTC')
   try {
     await store.clear()
     await store.write([events, areas, orders, tickets, payments].map(table => ({ table, gone: [], rows })))
-    const filter = { from: '2000-01-01', until: '2200-01-01' }
+    const filter = { from: '2000-01-01', until: '2200-01-01', ...more }
     const [page] = await readReports(store, [{ names: [...reportNames], filter }], 0)
-    return Object.fromEntries(page?.reports.map(({ name, rows }) => [name, rows]) ?? [])
+    return Object.fromEntries(page?.reports.map(report => [report.name, report]) ?? [])
   } finally {
     store.close()
   }
@@ -46,8 +47,19 @@ async function reportsOf(rows: typeof sales) {
 
 it('lists tied rows in the same order regardless of how they are stored', async () => {
   const reports = await reportsOf(sales)
-  expect(reports['by-method']?.map(([method]) => method)).toEqual(['card', 'cash', 'gift'])
+  expect(reports['by-method']?.rows.map(([method]) => method)).toEqual(['card', 'cash', 'gift'])
   expect(await reportsOf(sales.toReversed())).toEqual(reports)
+})
+
+it('sends only the first rows on request, with the number and the totals of them all', async () => {
+  const [all, first] = [await reportsOf(sales), await reportsOf(sales, { mostRows: 2 })]
+  expect(all['by-method']?.whole).toBeUndefined()
+  expect(first['by-method']).toEqual({
+    name: 'by-method',
+    rows: all['by-method']?.rows.slice(0, 2),
+    whole: { count: 3, totals: [[null, 3, 30, 0, 30]] },
+  })
+  expect(first['by-day']).toEqual(all['by-day'])
 })
 
 it('uses the venue’s currency when there are no sales or events yet', async () => {

@@ -1,9 +1,9 @@
-import type { DuckDBConnection } from '@duckdb/node-api'
+import { type DuckDBConnection, type DuckDBValue, JSDuckDBValueConverter } from '@duckdb/node-api'
 import { businessDays, dayNumber, dayText } from '#shared/base/business-day'
 import { instantAt, laterOnClock, localAt } from '#shared/base/local-time'
 import type { ReportColumnKind } from '#shared/reports/column'
 import type { ReportFilter, ReportPage, ReportQuestion } from '#shared/reports/contract'
-import { type ReportName, reports } from '#shared/reports/reports'
+import { columnsOf, type ReportName, type TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import type { Store } from '../store'
 import type { VenueCalendar } from '../venue-days'
@@ -12,6 +12,7 @@ import { giftsOwed, sharedBookRows } from './book-queries'
 import { everyEvent } from './event-scope'
 import { seatsQuery } from './occupancy-queries'
 import { chosen, queries } from './queries'
+import type { Found, ReportPart } from './shared-rows'
 import { settlementQuery } from './statement-queries'
 
 /**
@@ -63,13 +64,13 @@ export function readReports(
         currencies.some(name => name !== currency),
       )
       const read: ReportPage['reports'] = []
-      const answers = new Map<string, unknown[][]>()
+      const answers = new Map<string, Found>()
       for (const name of names) {
         const query = queries[name]
         const sql = `${beginning} ${typeof query === 'string' ? query : query(filter)}`
-        const rows = answers.get(sql) ?? (await run(reader, sql, parameters))
-        answers.set(sql, rows)
-        read.push(reportOf(name, rows, filter))
+        const answer = answers.get(sql) ?? (await run(reader, sql, parameters))
+        answers.set(sql, answer)
+        read.push(reportOf(name, answer, filter))
       }
       pages.push({ ...stamp, currency, currencies, reports: read })
     }
@@ -125,8 +126,9 @@ export function readForEveryEvent(
   return store.read(async reader => {
     const sql = `${chosen(filter, true)} ${eventQueries[name](everyEvent)}`
     const byEvent = new Map<string, ReportValue[][]>()
-    for (const row of reportOf(name, await run(reader, sql, filter), filter).rows) {
-      const eventId = String(row.pop())
+    const found = await run(reader, sql, filter)
+    for (const [at, row] of reportOf(name, found, filter).rows.entries()) {
+      const eventId = String(found.value(at, row.length))
       const rows = byEvent.get(eventId) ?? []
       byEvent.set(eventId, rows)
       rows.push(row)
@@ -135,23 +137,46 @@ export function readForEveryEvent(
   })
 }
 
-async function run(reader: DuckDBConnection, sql: string, parameters: Parameters): Promise<unknown[][]> {
+async function run(reader: DuckDBConnection, sql: string, parameters: Parameters): Promise<Found> {
   const used = Object.entries(parameters).flatMap(([parameter, value]) =>
     new RegExp(`\\$${parameter}\\b`).test(sql) ? [[parameter, value ?? null] as const] : [],
   )
-  return (await reader.runAndReadAll(sql, Object.fromEntries(used))).getRowsJS()
+  const result = await reader.runAndReadAll(sql, Object.fromEntries(used))
+  const [count, types] = [result.currentRowCount, result.columnTypes()]
+  const columns = types.map(
+    type => (value: DuckDBValue) => JSDuckDBValueConverter(value, type, JSDuckDBValueConverter),
+  )
+  const value = (row: number, column: number) => columns[column]?.(result.value(column, row))
+  const rows = (most = count) =>
+    Array.from({ length: Math.min(most, count) }, (_, row) => types.map((_, column) => value(row, column)))
+  return { count, value, rows }
 }
 
 const sharedRows = { ...sharedAudienceRows, ...sharedBookRows }
 
-function reportOf(name: ReportName, found: unknown[][], filter: ReportFilter): ReportPage['reports'][number] {
-  const kinds = Object.values(reports[name]).map(({ kind }) => kind)
-  const plainRow = (row: unknown[]) => row.map((value, at) => plain(value, kinds[at] ?? 'text'))
-  const { rows, whole } = sharedRows[name]?.(found, filter) ?? { rows: found }
+function reportOf(name: ReportName, found: Found, filter: ReportFilter): ReportPage['reports'][number] {
+  const columns = columnsOf(name)
+  const plainRow = (row: unknown[]) => columns.map(({ at, kind }) => plain(row[at], kind))
+  const { rows, whole } = sharedRows[name]?.(found, filter) ?? firstRows(found, columns, filter)
   return {
     name,
     rows: rows.map(plainRow),
     ...(whole && { whole: { ...whole, totals: whole.totals.map(plainRow) } }),
+  }
+}
+
+function firstRows(found: Found, columns: readonly TableColumn[], { mostRows }: ReportFilter): ReportPart {
+  const { count } = found
+  const rows = found.rows(mostRows)
+  if (rows.length === count) return { rows }
+  const totalOf = ({ at }: TableColumn) => {
+    let total = 0
+    for (let row = 0; row < count; row++) total += Number(found.value(row, at))
+    return total
+  }
+  return {
+    rows,
+    whole: { count, totals: [columns.map(column => (column.isSummed ? totalOf(column) : null))] },
   }
 }
 

@@ -1,4 +1,3 @@
-import { Button } from '../../../ui/button'
 import { MoneyField } from '../../../ui/money-field'
 import { count } from '../../../ui/text'
 import { booksText, visitorsText as text } from '../../../ui/text/later'
@@ -29,15 +28,14 @@ export function CustomersPage() {
   const { path } = useOpenPage()
   const [isBest, isLapsed] = [path === 'audience', path === 'not-back']
   const list = useList(isBest ? { leastSpentMinor: 1 } : isLapsed ? { awayMonths: 6 } : {}, !isLapsed)
-  const { asked, onAsk, today, period, answer, rows, sums, told } = list
+  const { asked, onAsk, today, period, answer, told, readAll } = list
   const { label } = chosenIn(useChoices(), asked)
   const conditions = answer && !isBest ? conditionsText(list.who, answer.currency) : []
   const event = [label, ...conditions].filter(Boolean).join(' · ')
   const when = subjectOf({ event, days: periodText(period, today) }, asked)
-  const isPartial = rows.length < sums.total
   return (
     <TableFrame
-      {...{ when, event, told, isPartial }}
+      {...{ when, event, told, readAll }}
       name="customers"
       reading={list}
       page={answer}
@@ -54,14 +52,6 @@ export function CustomersPage() {
       empty={<NothingToShow {...{ asked, period }} isOfNow isOfChoice none={text.nobody} />}
     >
       {isBest && <Totals {...list} />}
-      {isPartial && (
-        <p className="flex shrink-0 items-center gap-3 text-ink-soft">
-          {text.onlyBest(rows.length, sums.total)}
-          <Button size="small" className="print:hidden" onClick={list.showAll}>
-            {text.showAll}
-          </Button>
-        </p>
-      )}
     </TableFrame>
   )
 }

@@ -1,15 +1,12 @@
-import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import type { CustomerFilter } from '#shared/reports/audience'
 import { personPath } from '../../../ui/paths'
 import { conditionsIn, filterOf, listAddress, type ReportSelection } from '../rules/asked'
 import type { ReportRow } from '../rules/table'
+import { useTable } from '../table/use-table'
 import { useAsked } from '../use-asked'
-import { rowsOf, useReports } from '../use-reports'
+import { rowsOf } from '../use-reports'
 import { useTelling, useVenueMoment } from '../use-venue'
-
-/** Limit the initial rows: a large venue has tens of thousands of customers, which would make every filter change slow. */
-const shownAtFirst = 1_000
 
 export const customerOf = ([username]: ReportRow) => personPath(String(username))
 
@@ -24,15 +21,9 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
   const given = conditionsIn(useSearch())
   const who = { ...usual, ...given }
   const { day: today } = useVenueMoment()
-  const [showsAll, setShowsAll] = useState(false)
   const period = (hasPeriod && asked.period) || 'everything'
   const filter = { ...filterOf({ ...asked, period }, 'everything', today), ...who }
-  const reading = useReports([
-    {
-      names: ['customers', 'audience'],
-      filter: { ...filter, ...(!showsAll && { mostCustomers: shownAtFirst }) },
-    },
-  ])
+  const reading = useTable('customers', [{ names: ['customers', 'audience'], filter }])
   const [answer] = reading.pages ?? []
   const [total = 0, once = 0, returned = 0, spent = 0, saidYes = 0] =
     rowsOf(answer, 'audience')[0]?.map(Number) ?? []
@@ -44,12 +35,10 @@ export function useList(usual: CustomerFilter, hasPeriod = true) {
     period,
     filter,
     answer,
-    rows: rowsOf(answer, 'customers'),
     sums: { total, once, returned, spent, saidYes },
     told: useTelling(answer?.currency),
     onAsk: (next: ReportSelection) => navigate(listAddress(path, next, given)),
     onWho: (next: CustomerFilter) => navigate(listAddress(path, asked, next)),
-    showAll: () => setShowsAll(true),
   }
 }
 export type List = ReturnType<typeof useList>

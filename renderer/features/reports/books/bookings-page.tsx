@@ -8,25 +8,26 @@ import type { DataTableColumn } from '../../../ui/table'
 import { format } from '../../../ui/text'
 import { booksText, exportText, accountsText as text } from '../../../ui/text/later'
 import { useRead } from '../../../ui/use-latest'
+import type { Days } from '../rules/days'
 import type { ReportRow } from '../rules/table'
 import { dayText } from '../rules/value-text'
 import { moneyColumn, TableCard } from '../table/table-card'
-import { rowsOf } from '../use-reports'
+import { rowsOf, wholeOf } from '../use-reports'
 import { AccountsForm } from './accounts-form'
 import { BooksFrame, useBooks } from './books-frame'
 import { MonthsCard, PrintedClosing } from './months-card'
 import { OwedCard } from './owed-card'
 import { SaveBooks } from './save-books'
 
-/** The maximum number of lines shown on the page. The file contains all of them. */
-const mostShown = 150
+/** The page has room for a busy day's lines. For a longer period it shows only a sample, and the file has them all. */
+const mostShown = ({ from, until }: Days) => (from === until ? 150 : 50)
 
 /** A period's totals and journal entries, the liabilities at its end, the closed months and the venue's accounts. */
 export function BookingsPage() {
   const books = useBooks(['journal', 'owed', 'closed-months'], mostShown)
   const { answer: chart, ...reading } = useRead(() => terminal.reports.accounts({}))
   const rows = rowsOf(books.page, 'journal')
-  const whole = books.page?.reports.find(({ name }) => name === 'journal')?.whole
+  const whole = wholeOf(books.page, 'journal')
   return (
     <BooksFrame books={books} tools={chart && <SaveBooks books={books} chart={chart} />}>
       {({ currency }) => (
@@ -44,7 +45,9 @@ export function BookingsPage() {
               <div className="print:hidden">
                 <TableCard
                   title={
-                    whole && whole.count > mostShown ? text.firstLines(mostShown, whole.count) : text.lines
+                    whole && whole.count > rows.length
+                      ? text.firstLines(rows.length, whole.count)
+                      : text.lines
                   }
                   columns={columnsIn(currency)}
                   rows={journalOf(rows, {

@@ -5,7 +5,7 @@ import { CurrencyField } from '../filter/currency-field'
 import { PeriodField } from '../filter/period-field'
 import { PrintButton } from '../printout'
 import { ReportFrame } from '../report-frame'
-import { daysOf, type ReportPeriod } from '../rules/days'
+import { type Days, daysOf, type ReportPeriod } from '../rules/days'
 import { periodText } from '../rules/period-text'
 import { useAsked } from '../use-asked'
 import { useReports } from '../use-reports'
@@ -13,14 +13,14 @@ import { useVenueMoment } from '../use-venue'
 
 /**
  * Loads accounting reports, which can be filtered only by days and currency.
- * @param mostLines limits the journal on the page. It is not part of `filter`, which exports use.
+ * @param mostRows limits the journal on the page
  */
-export function useBooks(names: ReportName[], mostLines?: number) {
+export function useBooks(names: ReportName[], mostRows?: (days: Days) => number) {
   const [asked, ask] = useAsked()
   const { day: today } = useVenueMoment()
   const period = asked.period ?? 'month'
   const filter = { ...daysOf(period, today), ...(asked.currency && { currency: asked.currency }) }
-  const { pages, answered, ...reading } = useReports([{ names, filter: { ...filter, mostLines } }])
+  const { pages, answered, ...reading } = useReports([{ names, filter }], mostRows?.(filter))
   const onPeriod = (next: ReportPeriod) => ask({ ...asked, period: next })
   /** The days that the figures on screen cover. These match `filter` once the new figures have loaded. */
   const shown = answered[0]?.filter ?? filter

@@ -29,13 +29,16 @@ export interface Points {
 /** More bars would not make the chart clearer; the table has all rows. */
 const mostBars = 10
 
+/** Whether a chart shows the table's first rows, and so does not need the others. */
+export const chartsFirstRows = ({ as, of, isRanked }: ChartPlan) => as === 'bars' && !of && !isRanked
+
 /** @returns undefined if there is nothing to draw. */
 export function chartOf(source: ChartSource): Points | undefined {
   const { name, plan, rows, told } = source
   if (rows.length === 0) return undefined
   const value = columnOf(name, plan.value)
   const points = pointsOf(source, value)
-  const count = plan.as === 'bars' ? rows.length : points.length
+  const count = plan.as === 'bars' ? (source.count ?? rows.length) : points.length
   const chart = figureChart(plan.as, value, points, told)
   const text = value.kind === 'money' ? (minor: number) => wholeMoneyText(minor, told.currency) : chart.exact
   const described = points.map(point => `${point.label} ${text(point.value ?? 0)}`)
@@ -119,6 +122,8 @@ interface ChartSource {
   name: ReportName
   plan: ChartPlan
   rows: readonly ReportRow[]
+  /** The number of rows in the report, if `rows` are only the first ones. */
+  count?: number | undefined
   /** Returns a label if a row is cancelled, closed or a draft. */
   markOf?(row: ReportRow): string | undefined
   /** The last day shown. */

@@ -39,7 +39,7 @@ import type { ReportRow } from '../rules/table'
 import type { ValueFormatContext } from '../rules/value-text'
 import { useSorted } from '../table/use-sorted'
 import { useAsked } from '../use-asked'
-import { rowsOf } from '../use-reports'
+import { rowsOf, wholeOf } from '../use-reports'
 import { csvOf } from './csv'
 import { fileNameOf } from './file-name'
 import { pictureOf } from './picture'
@@ -58,6 +58,8 @@ export interface ExportMenuProps {
   /** The legend for a chart that compares two series. */
   legend?: ChartLegendProps | undefined
   told: ValueFormatContext
+  /** Asks for the rows that the page lacks. Nothing can be exported until they have arrived. */
+  readAll?: (() => void) | undefined
 }
 
 const text = reportsText.out
@@ -68,14 +70,15 @@ const painted = () => new Promise(resolve => requestAnimationFrame(() => request
 
 /** Exports the page's report as a table or an image, or prints it. */
 export function ExportMenu(props: ExportMenuProps) {
-  const { page, name, pageName = name, when, event, days, chart, legend, told } = props
+  const { page, name, pageName = name, when, event, days, chart, legend, told, readAll } = props
   const { title } = useOpenPage().text
   const [asked] = useAsked()
   const choices = useChoices()
   const [isMaking, setMaking] = useState(false)
   const { revision, at } = page
   const readOn = dayKey(at, told.timeZone)
-  const { sorted: rows } = useSorted(name, rowsOf(page, name), told)
+  const isPartial = wholeOf(page, name) !== undefined
+  const { sorted: rows } = useSorted(name, rowsOf(page, name), told, isPartial)
   const venue = useTerminal(state => state.welcome?.venueName)
   const booksLanguage = useTerminal(state => languageFor('books', state.welcome?.languages))
   /** Tables use the venue's accounting language, regardless of the screen's language. */
@@ -132,18 +135,38 @@ export function ExportMenu(props: ExportMenuProps) {
           {text.failed}
         </p>
       )}
-      <Menu.Root>
+      <Menu.Root onOpenChange={isOpen => isOpen && isPartial && readAll?.()}>
         <Menu.Trigger className="inline-flex h-8 items-center gap-1.5 rounded-control border border-line-strong bg-surface px-3 text-label transition-colors hover:bg-hover print:hidden">
           <Download size={15} aria-hidden />
           {text.label}
         </Menu.Trigger>
         <MenuPanel>
-          <Item icon={Sheet} label={text.workbook} onPick={() => save('xlsx', report().then(workbookOf))} />
-          <Item icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
-          <Item icon={Database} label={text.parquet} onPick={() => save('parquet', parquet())} />
-          {chart && <Item icon={ChartColumn} label={text.chart} onPick={() => save('png', picture(chart))} />}
-          {desktop && <Item icon={FileText} label={text.page} onPick={() => keepPage(desktop)} />}
           <Item
+            isOff={isPartial}
+            icon={Sheet}
+            label={text.workbook}
+            onPick={() => save('xlsx', report().then(workbookOf))}
+          />
+          <Item isOff={isPartial} icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
+          <Item
+            isOff={isPartial}
+            icon={Database}
+            label={text.parquet}
+            onPick={() => save('parquet', parquet())}
+          />
+          {chart && (
+            <Item
+              isOff={isPartial}
+              icon={ChartColumn}
+              label={text.chart}
+              onPick={() => save('png', picture(chart))}
+            />
+          )}
+          {desktop && (
+            <Item isOff={isPartial} icon={FileText} label={text.page} onPick={() => keepPage(desktop)} />
+          )}
+          <Item
+            isOff={isPartial}
             icon={Printer}
             label={desktop ? text.print : text.printOrKeep}
             onPick={() => menuClosed().then(() => window.print())}
@@ -154,9 +177,10 @@ export function ExportMenu(props: ExportMenuProps) {
   )
 }
 
-function Item({ icon: Icon, label, onPick }: { icon: LucideIcon; label: string; onPick(): unknown }) {
+function Item(props: { icon: LucideIcon; label: string; isOff: boolean; onPick(): unknown }) {
+  const { icon: Icon, label, isOff, onPick } = props
   return (
-    <Menu.Item className={menuItemLook} onClick={() => void onPick()}>
+    <Menu.Item className={menuItemLook} disabled={isOff} onClick={() => void onPick()}>
       <Icon size={16} aria-hidden className="absolute left-2 text-ink-soft" />
       {label}
     </Menu.Item>

@@ -1,11 +1,11 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
-import { memo, useMemo, useRef } from 'react'
+import { memo, useEffect, useMemo, useRef } from 'react'
 import { Link } from 'wouter'
 import { meaningOfColumn, type ReportName, shownColumnsOf, type TableColumn } from '#shared/reports/reports'
 import type { ReportValue } from '#shared/reports/value'
 import { classes } from '../../../ui/classes'
 import { Meter } from '../../../ui/meter'
-import { booksText } from '../../../ui/text/later'
+import { booksText, reportsText } from '../../../ui/text/later'
 import { useIsPrinting } from '../../../ui/use-printing'
 import { useVirtualRows } from '../../../ui/use-virtual-rows'
 import { Defined, definedLook } from '../figure-name'
@@ -13,6 +13,7 @@ import { useChoices } from '../filter/use-choices'
 import { marksIn } from '../rules/choices'
 import { columnName, isFigure, nameOf, type ReportRow, type SortOrder, sumOf } from '../rules/table'
 import { isFar, type ValueFormatContext, valueText } from '../rules/value-text'
+import type { wholeOf } from '../use-reports'
 import { useSorted } from './use-sorted'
 
 export interface ReportTableProps {
@@ -22,6 +23,9 @@ export interface ReportTableProps {
   /** The figures that columns hold, by key, where they differ from the report's definition. */
   meanings?: Partial<Record<string, TableColumn['means']>> | undefined
   rows: readonly ReportRow[]
+  /** Set if `rows` are only the first ones. Scrolling past them calls `readAll`. */
+  whole: ReturnType<typeof wholeOf>
+  readAll: (() => void) | undefined
   told: ValueFormatContext
   /** Returns the URL that a row links to. */
   hrefOf?: ((row: ReportRow) => string | undefined) | undefined
@@ -40,18 +44,20 @@ interface ColumnsProps {
 
 /** A report's sortable rows with their totals. Only the visible rows are rendered. */
 export function ReportTable(props: ReportTableProps) {
-  const { name, title, meanings, rows, told: ofPage, hrefOf } = props
+  const { name, title, meanings, rows, whole, readAll, told: ofPage, hrefOf } = props
   const scrollRef = useRef<HTMLElement>(null)
-  const { sorted: shown, order, sortBy } = useSorted(name, rows, ofPage)
+  const { sorted: shown, order, sortBy } = useSorted(name, rows, ofPage, whole !== undefined)
+  const count = whole?.count ?? rows.length
+  const summed = whole?.totals ?? rows
   const columns = useMemo(
     () =>
       shownColumnsOf(name)
-        .filter(({ isRare, at }) => !isRare || rows.some(row => row[at]))
+        .filter(({ isRare, at }) => !isRare || [...rows, ...summed].some(row => row[at]))
         .map(column => {
           const means = meanings?.[column.key]
           return means ? { ...column, means } : column
         }),
-    [name, rows, meanings],
+    [name, rows, summed, meanings],
   )
   const choices = useChoices()
   const markOf = useMemo(() => marksIn(name, choices), [name, choices])
@@ -62,7 +68,7 @@ export function ReportTable(props: ReportTableProps) {
     return { ...ofPage, withYears: dated.some(({ at }) => rows.some(row => isFar(String(row[at])))) }
   }, [columns, rows, ofPage])
   const { virtual, scale } = useVirtualRows({
-    count: shown.length,
+    count,
     scroller: scrollRef,
     heightOf: () => rowHeight,
     overscan: 12,
@@ -71,6 +77,11 @@ export function ReportTable(props: ReportTableProps) {
   const items = virtual.getVirtualItems()
   const first = isPrinting ? 0 : (items[0]?.index ?? 0)
   const end = isPrinting ? shown.length : (items.at(-1)?.index ?? -1) + 1
+  const inView = shown.slice(first, end)
+  const lacksRows = whole !== undefined && end >= rows.length
+  useEffect(() => {
+    if (lacksRows) readAll?.()
+  }, [lacksRows, readAll])
   return (
     <section
       ref={scrollRef}
@@ -80,14 +91,14 @@ export function ReportTable(props: ReportTableProps) {
       className="min-h-0 grow overflow-auto focus-visible:-outline-offset-2 print:overflow-visible"
     >
       <table
-        aria-rowcount={shown.length + 2}
+        aria-rowcount={count + 2}
         className="w-full border-separate border-spacing-0 narrow:text-meta print:text-meta"
       >
         <caption className="sr-only">{title}</caption>
         <TableHead columns={columns} order={order} onOrder={sortBy} />
         <tbody>
           <Gap height={first * rowHeight * scale} />
-          {shown.slice(first, end).map((row, at) => (
+          {inView.map((row, at) => (
             <tr
               key={nameOf(row, name)}
               aria-rowindex={first + at + 2}
@@ -117,11 +128,13 @@ export function ReportTable(props: ReportTableProps) {
               ))}
             </tr>
           ))}
-          <Gap height={(shown.length - end) * rowHeight * scale} />
+          <Gap height={isPrinting ? 0 : (count - first - inView.length) * rowHeight * scale} />
           <SizingRow {...{ columns, rows, told }} />
         </tbody>
-        <SumRow columns={columns} rows={rows} told={told} />
+        {count > 1 && <SumRow columns={columns} rows={summed} told={told} />}
       </table>
+      {/* The browser's own print command does not wait for the other rows. */}
+      {whole && <p className="hidden pt-2 print:block">{reportsText.onlyFirst(rows.length, count)}</p>}
     </section>
   )
 }
@@ -131,9 +144,9 @@ function Gap({ height }: { height: number }) {
   return height > 0 && <tr aria-hidden style={{ height }} />
 }
 
-/** The totals row, pinned to the bottom. It is omitted if the table has only one row. */
+/** The totals row, pinned to the bottom. */
 function SumRow({ columns, rows, told }: ColumnsProps) {
-  if (rows.length < 2 || !columns.some(({ isSummed }) => isSummed)) return null
+  if (!columns.some(({ isSummed }) => isSummed)) return null
   return (
     <tfoot className="print:table-row-group">
       <tr>

@@ -67,6 +67,8 @@ export const reportsText: Catalogue['reportsText'] = {
     asItStands: filters.asItStands,
     narrowed: { ...filters.narrowed, clear: 'Wieder alle zeigen' },
   },
+  onlyFirst: (shown, all) =>
+    `Dieser Ausdruck enthält die ersten ${count(shown)} von ${count(all)} Zeilen und die Summen aller Zeilen. Drucken Sie über das Menü „Export“, um alle zu erhalten.`,
   onlyLatest: n =>
     `Nur die letzten ${count(n)} Aufträge stehen einzeln in Liste und Export. Wählen Sie für die übrigen weniger Tage.`,
 

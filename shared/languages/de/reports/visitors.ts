@@ -19,8 +19,6 @@ export const visitorsText: Catalogue['visitorsText'] = {
     title: 'Kein Kunde passt',
     body: 'Es zählen nur Verkäufe mit Kunden. Fassen Sie den Filter weiter.',
   },
-  onlyBest: (shown, all) => `Die ${count(shown)} von ${customers(all)}, die am meisten ausgegeben haben.`,
-  showAll: 'Alle zeigen, um zu sortieren oder zu exportieren',
   filter: {
     consent: 'Einwilligung',
     leastSpent: 'Ausgegeben ab',

@@ -68,6 +68,8 @@ export const reportsText = {
     },
   },
 
+  onlyFirst: (shown: number, all: number) =>
+    `This printout has the first ${count(shown)} of ${count(all)} rows, and the totals of them all. Print it from the Export menu to get every row.`,
   onlyLatest: (n: number) =>
     `Only the latest ${count(n)} orders are listed and exported individually. Choose a shorter period to see the others.`,
 

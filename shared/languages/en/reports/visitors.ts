@@ -16,8 +16,6 @@ export const visitorsText = {
   },
   noVisitYet: (n: number) => `${customers(n)} with no visit yet`,
   nobody: { title: 'No matching customers', body: 'Anonymous sales are not included. Try a wider filter.' },
-  onlyBest: (shown: number, all: number) => `Showing the top ${count(shown)} of ${customers(all)} by spend.`,
-  showAll: 'Show all to sort or export',
   filter: {
     consent: 'Consent',
     leastSpent: 'Minimum spend',

@@ -85,21 +85,37 @@ export function Chart({ data, height }: { data: Points; height: number }) {
   )
 }
 
+/** Laying out a table of five years' days takes longer than the rest of the page, so a long one starts collapsed. */
+const mostInOpenTable = 100
+
 /** A chart's points for screen readers, with everything that its tooltips say. */
-const ChartTable = memo(({ data }: { data: Points }) => (
-  <div className="sr-only select-none print:hidden">
-    <table aria-label={reportsText.chart.table(data.figure)}>
-      <tbody>
-        {[...data.points.entries()].map(([n, point]) => (
-          <tr key={n}>
-            <th scope="row">{point.label}</th>
-            <td>{[pointText(data, point), ...notesOf(data, point)].join(', ')}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  </div>
-))
+const ChartTable = memo(({ data }: { data: Points }) => {
+  const [isOpen, setOpen] = useState(false)
+  const isLong = data.points.length > mostInOpenTable
+  const name = reportsText.chart.table(data.figure)
+  return (
+    <div className="sr-only select-none print:hidden">
+      {/* It is invisible, so it must not be a tab stop. Screen readers reach it with their own cursor. */}
+      {isLong && (
+        <button type="button" tabIndex={-1} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {name}
+        </button>
+      )}
+      {(isOpen || !isLong) && (
+        <table aria-label={name}>
+          <tbody>
+            {[...data.points.entries()].map(([n, point]) => (
+              <tr key={n}>
+                <th scope="row">{point.label}</th>
+                <td>{[pointText(data, point), ...notesOf(data, point)].join(', ')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  )
+})
 
 /** In pixels: a chart's height, and the height per bar when there are few bars. */
 const chartHeight = 190

@@ -101,6 +101,7 @@ function barsOption({ points, text, most }: Points, look: ChartTheme, width: num
 }
 
 const labelsAroundAnchor = 6
+const narrowColumns = 100
 
 /** Column and line charts: the categories run from left to right. */
 function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTheme): EChartsOption {
@@ -126,6 +127,8 @@ function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTh
       axisLabel: {
         color: look.inkFaint,
         hideOverlap: true,
+        // The label of a narrow column at the end would be cut off.
+        ...(points.length > narrowColumns && { alignMaxLabel: 'right' }),
         ...(anchor === undefined
           ? as === 'line' && { alignMinLabel: 'left', alignMaxLabel: 'right' }
           : { interval: (index: number) => (index - anchor) % step === 0 }),
@@ -151,6 +154,9 @@ const columns = (data: ChartValues, look: ChartTheme) => ({
   type: 'bar' as const,
   data: [...data],
   barMaxWidth: 32,
+  // Hundreds of columns are drawn as one shape, and in one go.
+  large: true,
+  progressive: 0,
   itemStyle: { color: look.accent, borderRadius: [3, 3, 0, 0] },
 })
 

@@ -55,12 +55,14 @@ it('completes an interrupted American demo as a venue that adds tax, balances an
   expect(stored('config:region')).toMatchObject({ country: 'US' })
   expect(stored('config:payment-methods')).toMatchObject({ methods: [{ name: 'Check' }] })
   expect(stored('config:acknowledgement')).toBeNull()
+
+  // Switching the cashier off may have abandoned a sale, and its marker has the same format in every version.
+  const sold = await orders()
+  const soldKeys = new Set(sold.map(({ orderId }) => keyspace.order.key(orderId)))
   const versions = kvs
-    .filter(({ key }) => /^(order:|terminal:F0|ledger:F0)/.test(key))
+    .filter(({ key }) => soldKeys.has(key) || /^(terminal|ledger):F0/.test(key))
     .map(kv => versionOf(kv.value))
   expect(new Set(versions)).toEqual(new Set([formatVersions.entries]))
-
-  const sold = await orders()
   expect(new Set(sold.map(({ currency }) => currency))).toEqual(new Set(['USD']))
   const kinds = sold.flatMap(({ channel = 'counter', taxExemption, lines }) =>
     lines

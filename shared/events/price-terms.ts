@@ -80,7 +80,8 @@ export function withSharesOf<Line extends PricedTicket>(
   given: readonly (PricedTicket & Partial<SeatLabel>)[],
   taken: readonly Line[],
 ): Line[] {
-  const left = [...given]
+  // Other tickets pass nothing on, and searching them for every new ticket would take seconds in a large group.
+  const left = given.filter(old => old.season || old.party || old.priceMinor === 0)
   const replaced = (fits: (old: PricedTicket) => boolean) => {
     const at = left.findIndex(fits)
     return at < 0 ? undefined : left.splice(at, 1)[0]

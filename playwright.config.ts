@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
 import { type HostKind, outsideHost, outsideTier } from './e2e/hosts'
 
@@ -11,6 +13,15 @@ const gallery = '**/looks/*.spec.ts'
 /** The `npm test` and `npm run test:long` scripts set the tier, and choose which host runs most of its tests. */
 const { TICKETCD_TIER: tier, TICKETCD_FIRST_HOST: firstHost } = process.env
 
+/** Playwright loads every spec before it filters by tag, which takes half as long as running the main journeys. */
+function specsWithMainJourneys(): string[] {
+  const folder = join(import.meta.dirname, 'e2e')
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter(file => file.endsWith('.spec.ts'))
+    .filter(file => /\bmainJourney\b/.test(readFileSync(join(folder, file), 'utf8')))
+    .map(file => file.replaceAll('\\', '/'))
+}
+
 const isSecond = (host: HostKind) => (firstHost ?? host) !== host
 
 const inHost = (name: string, host: HostKind) => ({
@@ -23,7 +34,7 @@ const inHost = (name: string, host: HostKind) => ({
 /** The same specs run in both hosts. Each worker has its own till and embedded cluster. */
 export default defineConfig({
   testDir: './e2e',
-  testMatch: '**/*.spec.ts',
+  testMatch: tier === 'quick' ? specsWithMainJourneys() : '**/*.spec.ts',
   outputDir: './test-results',
   // A worker keeps one processor busy, except while waiting for a lease or a deadline. A third worker uses that idle
   // time.

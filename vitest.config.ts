@@ -15,7 +15,7 @@ const engine = [
   'checks/audit/audit-keyspace',
   'services/selling/{selling,unknown-after}',
   'services/selling/baskets/{baskets,dead-lease}',
-  'services/selling/changes/{refund-limits,ways-back}',
+  'services/selling/changes/refund-limits',
   'services/selling/journal/cut-short',
   'services/selling/{places,time}/*',
   'tools/order-model',

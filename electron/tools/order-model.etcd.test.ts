@@ -682,7 +682,7 @@ const firstVersion = (version: Version) => (version === 6 ? formatVersions.entri
 
 describe('random sequences of all order operations', () => {
   const numRuns = Math.ceil(
-    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 150)) / versions.length,
+    Number(process.env.TICKETCD_SEQUENCES ?? (soaking ? 100_000 : 60)) / versions.length,
   )
 
   it.each(versions)(

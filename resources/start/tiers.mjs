@@ -19,8 +19,8 @@ const alone = step => [[step]]
 
 const engineTests = vitestStep('the engine with etcd', ['engine'])
 
-// The etcd tests spend much of their time waiting, so the static checks run alongside them.
-const quickStages = [alone(unitTests), [[engineTests], sourceChecks]]
+// The static checks mostly use one processor, and the tests often wait, so they run side by side.
+const quickStage = [[unitTests, engineTests], sourceChecks]
 
 const longStages = [
   alone(vitestStep('the other tests with one node', ['etcd'])),
@@ -35,7 +35,7 @@ export const tiers = {
   quick: {
     needsServers: false,
     needsBrowser: false,
-    stages: projects => [...quickStages, alone(specs('the main journeys', projects.slice(0, 1), 'quick'))],
+    stages: projects => [quickStage, alone(specs('the main journeys', projects.slice(0, 1), 'quick'))],
   },
   long: {
     needsServers: true,
@@ -47,7 +47,7 @@ export const tiers = {
     needsBrowser: true,
     env: { TICKETCD_SOAK: '1' },
     stages: projects => [
-      ...quickStages,
+      quickStage,
       ...longStages,
       alone(vitestStep('rare repairs, sweeps and benches', ['soak'])),
       alone(

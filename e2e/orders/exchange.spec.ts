@@ -366,3 +366,15 @@ test('exchanging a ticket from years ago starts at the performance currently bei
     await edit.back()
   }
 })
+
+test('the refund for an undone sale is not shown during another customer’s exchange', async ({ counter }) => {
+  const { number } = await sell(counter, back, 1)
+  await sell(counter, back, 1)
+  await counter.page.keyboard.press('Control+z')
+  await counter.basket.getByRole('button', { name: /^Undo/ }).click()
+  const refund = counter.basket.getByText('Refund €18.00 cash')
+  await expect(counter.basket.getByRole('button', { name: 'Done' })).toBeVisible()
+  await expect(refund).toBeVisible()
+  await beginExchange(counter, number)
+  await expect(refund).toBeHidden()
+})

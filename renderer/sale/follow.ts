@@ -133,6 +133,10 @@ function followLastSale({ useTill, useExchange, undoing }: TillController, order
     useTill.subscribe((now, before) => {
       if (now.undo && now.lastSale && !before.lastSale) undoing.dismiss()
     }),
+    // An exchange has its own amount to pay or refund.
+    useExchange.subscribe((now, before) => {
+      if (now.exchange && !before.exchange) undoing.dismiss()
+    }),
     // Cancel an unconfirmed undo when selling continues: the next Enter is meant for the new sale.
     useTill.subscribe((now, before) => {
       const isPicked = now.picks !== before.picks && now.picks.length > 0

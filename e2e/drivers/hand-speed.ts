@@ -3,6 +3,10 @@ import type { Page } from '@playwright/test'
 /** The gap between a practised typist's key presses. The page treats much faster input as a barcode scan. */
 const betweenKeysMs = 55
 
+/** The counter ignores these keys until the cashier has had time to read a new notice. */
+const paying = /^(Enter|F9|F10|Alt\+[gi]|Control\+(o|Enter))$/i
+const readingMs = 750
+
 /** Slows a page's keyboard to human speed, unless the caller passes its own `delay`. */
 export function atHandSpeed(page: Page): Page {
   const { keyboard } = page
@@ -13,6 +17,8 @@ export function atHandSpeed(page: Page): Page {
     // The till treats an Enter straight after these keys as accidental. A spec does not pause to read the screen, so
     // press Shift in between. Use `pressTwice` to test an accidental Enter.
     if (key === 'Enter' && ['Enter', 'F9'].includes(last)) await press('Shift')
+    if (paying.test(key) && (await page.locator('[role="alert"][aria-label="Notice"]').count()) > 0)
+      await page.waitForTimeout(readingMs)
     last = key
     await press(key, options)
     await page.waitForTimeout(betweenKeysMs)
@@ -28,9 +34,9 @@ export const pressTwice = (page: Page, key: string) => pressInOneGo(page, [key, 
 export const typeInOneGo = (page: Page, text: string) => pressInOneGo(page, [...text])
 
 /** Each press has its own timestamp, so a busy computer cannot introduce a pause between them. */
-export async function pressInOneGo(page: Page, keys: readonly string[]): Promise<void> {
+export async function pressInOneGo(page: Page, keys: readonly string[], at?: number): Promise<void> {
   const session = await page.context().newCDPSession(page)
-  const begun = Date.now()
+  const begun = at ?? Date.now()
   for (const [n, key] of keys.entries())
     for (const type of ['keyDown', 'keyUp'] as const)
       await session.send('Input.dispatchKeyEvent', {

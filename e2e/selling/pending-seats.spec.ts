@@ -70,6 +70,15 @@ test('a seat is pending at once, is not counted or payable, and is confirmed in 
   await counter.expectTotal('€57.00')
   expect(await lineCounts()).toEqual([2])
   expect(await boxesOf(held)).toEqual(boxes)
+
+  await test.step('no change is shown until the total is final', async () => {
+    const resumeThird = await pauseHolds(page)
+    for (const key of ['F1', '6', '0']) await page.keyboard.press(key)
+    await expect(counter.tender.getByRole('textbox')).toHaveValue('60')
+    await expect(page.getByRole('main')).not.toContainText('€3.00')
+    await resumeThird()
+    await expect(counter.tender).toContainText('€35.00 short')
+  })
   await counter.empty()
 })
 

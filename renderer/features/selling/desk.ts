@@ -74,6 +74,10 @@ export const useDesk = create<DeskState>(() => clearDesk)
 export const usePendingSeats = (): readonly Gathering[] =>
   useDesk(useShallow(({ asking, gathering }) => (gathering ? [...asking, gathering] : asking)))
 
+/** Whether cash has been typed for a total that pending seats will still raise, so that the change is not known yet. */
+export const useIsChangePending = (): boolean =>
+  useDesk(({ typed, asking, gathering }) => typed !== '' && (asking.length > 0 || gathering !== undefined))
+
 export const clearDigits = (): void => useDesk.setState({ typed: '' })
 
 /** Clears the choices made for the previous event. */
@@ -90,7 +94,7 @@ export function clearChoice({ keepsNotice = false } = {}): void {
 const isDeclined = (sale: CurrentSale) => sale.step === 'device' && sale.is === 'declined'
 
 /** Keeps the desk in sync with the till. @returns a function that unsubscribes */
-export function followTill(onNextCustomer: () => void): () => void {
+export function followTill(onNextCustomer: (freed: readonly string[]) => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
       // Clear the typed digits when their sale ends.
@@ -106,7 +110,11 @@ export function followTill(onNextCustomer: () => void): () => void {
       // received.
       const isByPriceKey = now.picks.length + useDesk.getState().asking.length > 0
       if (!isTillInUse(before) && isTillInUse(now) && !isByPriceKey) clearDigits()
-      if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) onNextCustomer()
+      if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) {
+        const { ticketType } = useDesk.getState()
+        const isSold = now.lastSale !== before.lastSale || before.sale.step !== 'open'
+        onNextCustomer(isSold || ticketType === undefined ? [] : [ticketType])
+      }
     }),
     useExchange.subscribe((now, before) => {
       if (exchangeInForce(now) && !exchangeInForce(before)) clearChoice()

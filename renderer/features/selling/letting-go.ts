@@ -1,7 +1,7 @@
 import { currentBasket, currentBill, notify, places, useNotice, useTill } from '../../sale/page-till'
 import { letGoNotice } from '../../sale/rules/notices'
 import { answersQuestion } from '../../ui/one-press'
-import { chooseUsual } from './choice'
+import { chooseUsual, currentChoice } from './choice'
 import { useDesk } from './desk'
 
 let isLetGo: Promise<boolean> | undefined
@@ -16,12 +16,15 @@ export function letGo(): void {
   answersQuestion()
   useDesk.setState({ group: undefined })
   isLetGo = released.then(() => {
-    isLetGo = undefined
     // The basket is not released while its sale is in flight.
-    if (useNotice.getState().notice || currentBill().itemCount > 0) return false
-    chooseUsual()
-    notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
-    return true
+    const isReleased = !useNotice.getState().notice && currentBill().itemCount === 0
+    if (isReleased) {
+      const eventId = currentChoice()?.inventory.event.eventId
+      chooseUsual([...lines, ...picks].filter(one => one.eventId === eventId).map(one => one.ticketType))
+      notify(letGoNotice(lines, { picks, goods, vouchers, buyer }))
+    }
+    isLetGo = undefined
+    return isReleased
   })
 }
 

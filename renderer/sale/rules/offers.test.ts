@@ -121,5 +121,6 @@ it('distinguishes a sold-out zone from one with seats left', () => {
   const inventory = { areas, plan: planOfInventory({ areas, stages: [] }) }
   const offers = ['a', 'b'].map(zone => ({ type: ticket(zone, 1), whyNot: undefined }))
   expect(usualOffer(inventory, offers)?.type.type).toBe('b')
+  expect(usualOffer(inventory, offers, ['a'])?.type.type).toBe('a')
   expect(usualOffer(inventory, offers.slice(0, 1))?.type.type).toBe('a')
 })

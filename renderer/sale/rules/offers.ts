@@ -35,15 +35,18 @@ export function chosenOffer(
   return offers.find(offer => offer.type.type === type) ?? offers.find(offer => !offer.whyNot) ?? offers[0]
 }
 
-/** The default offer for a new customer: the first offer that is on sale and has a place available. */
+/**
+ * The default offer for a new customer: the first offer that is on sale and has a place available.
+ * @param freed ticket types whose places were just released, which the inventory may not show yet
+ */
 export function usualOffer(
   inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
   offers: readonly TicketOffer[],
+  freed: readonly string[] = [],
 ): TicketOffer | undefined {
-  return (
-    offers.find(({ type, whyNot }) => !whyNot && availabilityIn(inventory, [type]).left > 0) ??
-    chosenOffer(offers, undefined)
-  )
+  const hasPlace = (type: TicketType) =>
+    freed.includes(type.type) || availabilityIn(inventory, [type]).left > 0
+  return offers.find(({ type, whyNot }) => !whyNot && hasPlace(type)) ?? chosenOffer(offers, undefined)
 }
 
 /** The number of function keys used for prices. */

@@ -10,7 +10,7 @@ import { pause, terminal } from '../../../transport'
 import { Chip } from '../../../ui/chip'
 import { counterText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
-import { awaitChoice, choiceEnds } from './awaited-choice'
+import { awaitChoice, choiceEnds, useAwaitedChoice } from './awaited-choice'
 import { bestMatch } from './best-match'
 import { type ListRow, rowsByDay } from './days'
 import { EventList } from './event-list'
@@ -86,7 +86,7 @@ export function EventsPanel({
   const nameOf = (eventId: string) => useEvents.getState().byId.get(eventId)?.name
   const suggestedId = isTyping && found ? bestMatch(rows, found, nameOf) : undefined
   const cursor = useListCursor(rows, { chosenId, suggestedId }, choose)
-  const early = useEarlyEnter(isSettled, suggestedId, choose)
+  useChoiceWhenFound(isSettled, cursor.activeId, choose)
 
   return (
     <aside aria-label={counterText.events} className="flex min-h-0 grow flex-col overflow-hidden">
@@ -95,21 +95,21 @@ export function EventsPanel({
         onText={next => {
           setText(next)
           cursor.reset()
-          early.forget()
+          choiceEnds(false)
         }}
         listId={rows.length > 0 ? listId : undefined}
         activeId={cursor.activeId}
         onKeyDown={event => {
           if (event.key === 'Enter' && !isSettled) {
             event.preventDefault()
-            early.wait()
+            awaitChoice()
           } else cursor.onKeyDown(event)
         }}
         onFocus={() => setIsTyping(true)}
         onBlur={() => {
           setIsTyping(false)
           cursor.reset()
-          early.forget()
+          choiceEnds(false)
         }}
       />
       <div className="flex gap-1.5 px-3 pb-2">
@@ -138,34 +138,23 @@ export function EventsPanel({
 }
 
 /**
- * Delays Enter until the terminal has returned the search results. Until then, the list suggests an event from the
- * previous search.
+ * Makes an awaited choice once the terminal has returned the search results. Until then, the list suggests an event from
+ * the previous search.
  */
-function useEarlyEnter(
+function useChoiceWhenFound(
   isSettled: boolean,
-  suggestedId: string | undefined,
+  foundId: string | undefined,
   onChoose: (eventId: string) => void,
 ) {
-  const [isWaiting, setIsWaiting] = useState(false)
-  const isDue = isWaiting && isSettled
+  const due = useAwaitedChoice(({ waiting }) => isSettled && waiting)
   const chooseDue = useEffectEvent(() => {
-    setIsWaiting(false)
-    choiceEnds(suggestedId !== undefined)
-    if (suggestedId !== undefined) onChoose(suggestedId)
+    choiceEnds(foundId !== undefined)
+    if (foundId !== undefined) onChoose(foundId)
   })
   useEffect(() => {
-    if (isDue) chooseDue()
-  }, [isDue])
-  return {
-    wait() {
-      setIsWaiting(true)
-      awaitChoice()
-    },
-    forget() {
-      setIsWaiting(false)
-      choiceEnds(false)
-    },
-  }
+    if (due) chooseDue()
+  }, [due])
+  useEffect(() => () => choiceEnds(false), [])
 }
 
 /** The list's rows. Their order changes only when an event is added, removed or rescheduled, or has been over for a long time. */

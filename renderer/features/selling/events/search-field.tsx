@@ -8,6 +8,12 @@ import { optionId } from './event-row'
 /** The id of the field that `/` focuses. */
 export const searchFieldId = 'counter-search'
 
+/** Whether the cashier has typed a search, and has not chosen an event yet. */
+export function isSearching(): boolean {
+  const focused = document.activeElement
+  return focused instanceof HTMLInputElement && focused.id === searchFieldId && focused.value.trim() !== ''
+}
+
 export interface SearchFieldProps {
   text: string
   onText: (text: string) => void

@@ -12,7 +12,7 @@ import { sellingNow } from '../../../stores/use-selling'
 import { venueNow } from '../../../ui/dates'
 import { toggleOverlay } from '../../../ui/overlay'
 import { counterPath, orderPath, seasonTicketPath } from '../../../ui/paths'
-import { noteIgnoredKey } from '../../../ui/stray-enter'
+import { isTypedPastMessage, noteIgnoredKey } from '../../../ui/stray-enter'
 import { counterText } from '../../../ui/text'
 import {
   back,
@@ -51,10 +51,10 @@ import { openPanel, payByCard } from '../tender/acts'
 import { remindOfInput } from '../tender/can-tender'
 import { useTender } from '../tender/tender-store'
 import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
-import { closesForm, type KeyCommand, rowOf } from './keys'
+import { closesForm, type KeyCommand, paying, rowOf } from './keys'
 import { isSaid, unmetOf } from './needs'
 import type { KeyContext } from './situation'
-import { sayWhyNot } from './why-not'
+import { sayKeysIgnored, sayWhyNot } from './why-not'
 
 /** The action for each command in the key table. */
 const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
@@ -113,6 +113,11 @@ const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {
 
 /** Runs `command`, or explains why it is unavailable. */
 export function carryOut(command: KeyCommand): void {
+  if (paying.includes(command.does) && isTypedPastMessage() && useNotice.getState().notice) {
+    if (command.does !== 'confirm') noteIgnoredKey()
+    sayKeysIgnored()
+    return
+  }
   if (closesForm.includes(command.does) && remindOfInput()) return
   const unmet = unmetOf(rowOf(command.does).needs, situationNow())
   if (unmet) noteIgnoredKey()

@@ -1,36 +1,28 @@
-import { exchanging, notify, useExchange, useNotice, useTill } from '../../../sale/page-till'
+import { exchanging, useExchange, useNotice, useTill } from '../../../sale/page-till'
 import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
 import { keysWaitFor } from '../../../ui/next-screen'
 import { carriesOut, clicksBetween, isAnswerAgain } from '../../../ui/one-press'
-import { counterText } from '../../../ui/text'
+import { noteMessage } from '../../../ui/stray-enter'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedForm } from '../../../ui/use-form-action'
 import { isInPart } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
-import { awaitedChoice } from '../events/awaited-choice'
+import { awaitChoice, awaitedChoice } from '../events/awaited-choice'
+import { isSearching } from '../events/search-field'
 import { lettingGo } from '../letting-go'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
 import { awaitedInventory, awaitedSale, until } from './awaited'
 import type { KeyCommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
+import { sayKeysIgnored } from './why-not'
 
 /*
  * Keeps the cashier's input in order, without losing any of it. A key press or click that depends on a response from the
  * cluster waits for that response. All later input also waits, including text typed into a field.
  */
 
-const typeAhead = createTypeAhead({
-  onForgotten() {
-    const { notice } = useNotice.getState()
-    const { keysForgotten } = counterText
-    notify(
-      notice
-        ? { ...notice, next: `${notice.next} ${keysForgotten.besides}` }
-        : { tone: 'warn', what: keysForgotten.what, next: keysForgotten.next },
-    )
-  },
-})
+const typeAhead = createTypeAhead({ onForgotten: sayKeysIgnored })
 
 /** Runs a click's action once the basket reflects all earlier key presses. */
 export function inTurn(carryOut: () => void): void {
@@ -69,8 +61,11 @@ export function keepKeysInTurn(): () => void {
     if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
   }
   window.addEventListener('pointerdown', onPointerDown, { capture: true })
+  // A quick refusal arrives before the keys that a slow one would drop. The offer to refill an emptied basket is expected.
+  const stopReading = useNotice.subscribe(({ notice }) => notice && !lettingGo() && noteMessage())
   return () => {
     stopHearing()
+    stopReading()
     window.removeEventListener('pointerdown', onPointerDown, { capture: true })
     typeAhead.forget()
   }
@@ -82,17 +77,21 @@ const needNoBasket = new Set<KeyCommandName>([
   ...(['search', 'move', 'offer', 'zoom', 'printAgain', 'document', 'receipt'] as const),
 ])
 
+const adding = new Set<KeyCommandName>(['price', 'morePrices', 'best', 'accessible'])
+
 /** The seat map's listbox, which is navigated seat by seat with the keyboard. */
 const walked = '[role="listbox"][aria-multiselectable]'
 
 function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
   const focused = document.activeElement
   const place = focusPlace(focused)
+  const command = commandOf(event, place)
+  // During a search, a key that adds tickets is meant for the event that is found, and never for the one on the screen.
+  if (command && adding.has(command.does) && isSearching()) awaitChoice()
   // Keys pressed after Enter are no longer meant for the search field or the form, even if it still has the focus.
   const isInForm = focused !== null && isInPart(focused)
   const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)
   if (answer && place !== 'apart') return answer
-  const command = commandOf(event, place)
   // Enter has to wait because it submits a form. Other keys that have no command just type text or move through a list.
   const isOwn = !command && (event.key !== 'Enter' || focused?.matches(walked))
   if (place === 'apart' || isOwn || (command && rowOf(command.does).group === 'everywhere')) return undefined

@@ -35,10 +35,15 @@ export function rowOf(does: KeyCommandName): KeyRow & { does: KeyCommandName } {
 /** The shortcut shown next to a command's button. */
 export const keyOf = (does: KeyCommandName): Chord => rowOf(does).keys[0]
 
+const ways = ['own', 'card', 'split', 'gift', 'reserve', 'invoice'] as const
+
+/** These commands take a payment or start one. */
+export const paying: readonly KeyCommandName[] = ['confirm', ...ways]
+
 /** These commands close the basket's open form. */
 export const closesForm: readonly KeyCommandName[] = [
-  'own',
-  ...(['card', 'split', 'gift', 'reserve', 'invoice', 'tray', 'handOver', 'noSale', 'waiting'] as const),
+  ...ways,
+  ...(['tray', 'handOver', 'noSale', 'waiting'] as const),
   ...(['buyer', 'donation', 'goods', 'season', 'voucher', 'reprice', 'putAside', 'houseSeats'] as const),
 ]
 

@@ -23,7 +23,7 @@ import { counterText, exchangeText, named } from '../../../ui/text'
 import { useNow } from '../../../ui/use-now'
 import { useIsEnterTaken } from '../../../ui/use-own-keys'
 import { useChoice } from '../choice'
-import { useDesk } from '../desk'
+import { useDesk, useIsChangePending } from '../desk'
 import { openWaitingList } from '../event/waiting-list'
 import { hasBegun } from '../events/begun'
 import { nextPerformance } from '../events/next-performance'
@@ -129,6 +129,8 @@ function WhatEnterSells({ bill, typed }: { bill: Bill; typed: string }) {
   const { totalMinor, currency = '' } = bill
   const tender = typedTender(typed, totalMinor, currency)
   const isForm = useIsEnterTaken()
+  const isPending = useIsChangePending()
+  if (isPending) return <Kbd>{typed}</Kbd>
   // An open form handles Enter, and shows the hint on its own button.
   if (isForm) return <GroupWords bill={bill} />
   return (

@@ -16,7 +16,7 @@ const looks = {
   danger: { box: 'border-danger-line bg-danger-soft', words: 'text-danger' },
 }
 
-/** Shows a problem and the possible next steps. Replaces the key line and has the same size. */
+/** Shows a problem and the possible next steps in place of the key line. The buttons move below the text if they need to. */
 export function NoticeLine({
   notice: { tone, what, next, remedy: offered, others = [], isSoldOut },
 }: {
@@ -31,32 +31,36 @@ export function NoticeLine({
       className={classes('flex min-h-9 shrink-0 items-center gap-2 border-t px-3 text-meta', box)}
     >
       <CircleAlert size={16} aria-hidden className={classes('shrink-0', words)} />
-      <p className="line-clamp-3 min-w-0 grow text-ink" title={`${what} ${next}`}>
-        <strong className={classes('font-semibold', words)}>{what}</strong> {next}
-      </p>
-      {isSoldOut && (
-        <>
-          <HouseSeatsLeft />
-          <Button size="small" keys={keyOf('waiting')} onClick={openWaitingList}>
-            {counterText.commands.waiting}
-          </Button>
-        </>
-      )}
-      {offered && (
-        <Button
-          size="small"
-          kind={isTaken ? 'plain' : 'primary'}
-          keys={isTaken ? undefined : counterText.keys.enter}
-          onClick={() => remedy(offered)}
-        >
-          {offered.label}
-        </Button>
-      )}
-      {others.map((other, at) => (
-        <Button key={other.label} size="small" keys={otherOfferKeys[at]} onClick={() => remedy(other)}>
-          {other.label}
-        </Button>
-      ))}
+      <div className="flex min-w-0 grow flex-wrap items-center gap-x-2 gap-y-1 py-1">
+        <p className="line-clamp-3 min-w-0 grow basis-52 text-ink" title={`${what} ${next}`}>
+          <strong className={classes('font-semibold', words)}>{what}</strong> {next}
+        </p>
+        <div className="flex flex-wrap items-center gap-x-2 gap-y-1 empty:hidden">
+          {isSoldOut && (
+            <>
+              <HouseSeatsLeft />
+              <Button size="small" keys={keyOf('waiting')} onClick={openWaitingList}>
+                {counterText.commands.waiting}
+              </Button>
+            </>
+          )}
+          {offered && (
+            <Button
+              size="small"
+              kind={isTaken ? 'plain' : 'primary'}
+              keys={isTaken ? undefined : counterText.keys.enter}
+              onClick={() => remedy(offered)}
+            >
+              {offered.label}
+            </Button>
+          )}
+          {others.map((other, at) => (
+            <Button key={other.label} size="small" keys={otherOfferKeys[at]} onClick={() => remedy(other)}>
+              {other.label}
+            </Button>
+          ))}
+        </div>
+      </div>
       <IconButton label={counterText.dismiss} size="small" onClick={() => notify(undefined)}>
         <X size={16} aria-hidden />
       </IconButton>

@@ -2,7 +2,7 @@ import { typedMinor } from '#shared/base/money'
 import { classes } from '../../../ui/classes'
 import { counterText, formatMoney } from '../../../ui/text'
 import { confirm } from '../acts'
-import { useDesk } from '../desk'
+import { useDesk, useIsChangePending } from '../desk'
 import type { TypedTender } from './cash'
 
 /** The field for the cash received. Digits typed anywhere at the counter go into it, and it can also be tapped. */
@@ -16,7 +16,8 @@ export function CashReceived({
   tender: TypedTender | undefined
 }) {
   const typed = useDesk(state => state.typed)
-  const outcome = typed === '' ? undefined : tender
+  const isPending = useIsChangePending()
+  const outcome = typed === '' || isPending ? undefined : tender
   return (
     <label
       className={classes(

@@ -308,8 +308,8 @@ export const counterText: Catalogue['counterText'] = {
     next: 'Drücken Sie es noch einmal, wenn der Bildschirm stimmt.',
   },
   keysForgotten: {
-    what: 'Die letzten Tasten blieben ohne Wirkung: Sie kamen vor der Antwort.',
-    next: 'Prüfen Sie den Warenkorb, und drücken Sie sie erneut.',
+    what: 'Die letzten Tasten blieben ohne Wirkung.',
+    next: 'Prüfen Sie die Veranstaltung und den Warenkorb, und drücken Sie sie erneut.',
     besides: 'Die Tasten seitdem blieben ohne Wirkung.',
   },
   atMost: n => ({

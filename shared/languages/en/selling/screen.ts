@@ -346,8 +346,8 @@ export const counterText = {
     next: 'Check the details, then press Enter again to confirm.',
   },
   keysForgotten: {
-    what: 'Your last key presses were ignored because the till was busy.',
-    next: 'Check the basket, then press them again.',
+    what: 'Your last key presses were ignored.',
+    next: 'Check the event and the basket, then press them again.',
     /** Appended to another message. */
     besides: 'Any keys you pressed in the meantime were ignored.',
   },

@@ -53,7 +53,7 @@ it('exits with 0 and reports success when every rule holds', async () => {
     status: 0,
     out: [
       expect.stringContaining('1 order, 1 claim,'),
-      'The total of all orders is €40.00.',
+      'Payments less the refunds paid come to €40.00.',
       'All checks passed.',
     ],
     err: [],

@@ -19,7 +19,7 @@ const result = {
 it('reports what was read and that no violations were found', () => {
   expect(reportLines(result)).toEqual([
     expect.stringMatching(/^Read 1,234 keys at revision 12: 1 order, 0 claims, \d+ rules, in 1\.3 s\.$/),
-    'The total of all orders is €40.00.',
+    'Payments less the refunds paid come to €40.00.',
     'All checks passed.',
   ])
 })

@@ -18,7 +18,8 @@ export function reportLines(result: AuditResult): string[] {
     `Read ${counted(keys, 'key')} at revision ${revision}: ${counted(orders, 'order')}, ` +
     `${counted(claims, 'claim')}, ${counted(sentences.size, 'rule')}, in ${seconds.toFixed(1)} s.`
   const money = Object.entries(kept).map(([currency, minor]) => formatMoney(minor, currency))
-  const read = money.length > 0 ? [checked, `The total of all orders is ${money.join(' and ')}.`] : [checked]
+  const read =
+    money.length > 0 ? [checked, `Payments less the refunds paid come to ${money.join(' and ')}.`] : [checked]
   const open = [...leftOpenLines(result), ...(result.isHalfFilled ? ['', integrityCheckText.halfFilled] : [])]
   if (violations.length === 0)
     return [...read, open.length > 0 ? 'No violations were found.' : 'All checks passed.', ...open]

@@ -33,7 +33,7 @@ export const tillsText: Catalogue['tillsText'] = {
   keep: 'Abbrechen',
   switchOn: {
     title: 'Das Neue dieser Version einschalten?',
-    why: 'Etwa das Ändern von Reservierungen. Aktualisieren Sie zuerst alle Kassen: Danach verkauft keine Kasse mit älterer Version. Das geht auch später, unter Cluster → Kassen.',
+    why: 'Die Versionshinweise im Handbuch zählen es auf. Aktualisieren Sie zuerst alle Kassen: Danach verkauft keine Kasse mit älterer Version. Das geht auch später, unter Cluster → Kassen.',
     now: 'Einschalten',
     later: 'Später',
   },

@@ -34,7 +34,7 @@ export const tillsText = {
 
   switchOn: {
     title: 'Enable the new features in this version?',
-    why: 'These include editing reservations. Update all tills first, because tills on an older version will no longer be able to sell. You can also do this later under Cluster → Tills and updates.',
+    why: 'The release notes in the manual list them. Update all tills first, because tills on an older version will no longer be able to sell. You can also do this later under Cluster → Tills and updates.',
     now: 'Enable',
     later: 'Later',
   },

@@ -127,6 +127,12 @@ export function ExportMenu(props: ExportMenuProps) {
     const pdf = await pageAsPdf().finally(() => setMaking(false))
     if (pdf) saveFile(pdf, fileName('pdf'))
   }
+  const item = (Icon: LucideIcon, label: string, onPick: () => unknown) => (
+    <Menu.Item className={menuItemLook} disabled={isPartial} onClick={() => void onPick()}>
+      <Icon size={16} aria-hidden className="absolute left-2 text-ink-soft" />
+      {label}
+    </Menu.Item>
+  )
   return (
     <>
       {isMaking && <MakingPdf />}
@@ -141,49 +147,17 @@ export function ExportMenu(props: ExportMenuProps) {
           {text.label}
         </Menu.Trigger>
         <MenuPanel>
-          <Item
-            isOff={isPartial}
-            icon={Sheet}
-            label={text.workbook}
-            onPick={() => save('xlsx', report().then(workbookOf))}
-          />
-          <Item isOff={isPartial} icon={Table2} label={text.table} onPick={() => save('csv', csv())} />
-          <Item
-            isOff={isPartial}
-            icon={Database}
-            label={text.parquet}
-            onPick={() => save('parquet', parquet())}
-          />
-          {chart && (
-            <Item
-              isOff={isPartial}
-              icon={ChartColumn}
-              label={text.chart}
-              onPick={() => save('png', picture(chart))}
-            />
+          {item(Sheet, text.workbook, () => save('xlsx', report().then(workbookOf)))}
+          {item(Table2, text.table, () => save('csv', csv()))}
+          {item(Database, text.parquet, () => save('parquet', parquet()))}
+          {chart && item(ChartColumn, text.chart, () => save('png', picture(chart)))}
+          {desktop && item(FileText, text.page, () => keepPage(desktop))}
+          {item(Printer, desktop ? text.print : text.printOrKeep, () =>
+            menuClosed().then(() => window.print()),
           )}
-          {desktop && (
-            <Item isOff={isPartial} icon={FileText} label={text.page} onPick={() => keepPage(desktop)} />
-          )}
-          <Item
-            isOff={isPartial}
-            icon={Printer}
-            label={desktop ? text.print : text.printOrKeep}
-            onPick={() => menuClosed().then(() => window.print())}
-          />
         </MenuPanel>
       </Menu.Root>
     </>
-  )
-}
-
-function Item(props: { icon: LucideIcon; label: string; isOff: boolean; onPick(): unknown }) {
-  const { icon: Icon, label, isOff, onPick } = props
-  return (
-    <Menu.Item className={menuItemLook} disabled={isOff} onClick={() => void onPick()}>
-      <Icon size={16} aria-hidden className="absolute left-2 text-ink-soft" />
-      {label}
-    </Menu.Item>
   )
 }
 

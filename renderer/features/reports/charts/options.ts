@@ -101,7 +101,6 @@ function barsOption({ points, text, most }: Points, look: ChartTheme, width: num
 }
 
 const labelsAroundAnchor = 6
-const narrowColumns = 100
 
 /** Column and line charts: the categories run from left to right. */
 function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTheme): EChartsOption {
@@ -127,8 +126,6 @@ function uprightOption({ as, points, text, most, anchor }: Points, look: ChartTh
       axisLabel: {
         color: look.inkFaint,
         hideOverlap: true,
-        // The label of a narrow column at the end would be cut off.
-        ...(points.length > narrowColumns && { alignMaxLabel: 'right' }),
         ...(anchor === undefined
           ? as === 'line' && { alignMinLabel: 'left', alignMaxLabel: 'right' }
           : { interval: (index: number) => (index - anchor) % step === 0 }),

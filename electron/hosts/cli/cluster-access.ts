@@ -37,6 +37,8 @@ export interface ClusterAccessOptions
   makesFolder?: boolean
   /** Use the data folder's own cluster, even if a connection to another cluster is saved. */
   isOwn?: boolean
+  /** For a long read: if the cluster has to be started, start only as many nodes as a quorum needs. */
+  onlyQuorum?: boolean
 }
 
 /**
@@ -45,7 +47,7 @@ export interface ClusterAccessOptions
  * loading the demo, `work` runs once loading has finished.
  */
 export async function withCluster<T>(
-  { flags, io, signal, makesFolder = false, isOwn = false }: ClusterAccessOptions,
+  { flags, io, signal, makesFolder = false, isOwn = false, onlyQuorum = false }: ClusterAccessOptions,
   work: (connection: Connection, log: Log) => Promise<T>,
 ): Promise<T> {
   const { endpoints, dataDir } = flags
@@ -96,7 +98,14 @@ export async function withCluster<T>(
     const binary = await obtainEtcd({ cacheDir: defaultCacheDir(), data: dataDir, log, onProgress })
     if (binary.belowFloor) io.err(`etcd ${binary.version} is no longer supported. Use it only for demos.`)
     io.err(`Temporarily starting the cluster in ${dataDir}`)
-    const cluster = await startLocalCluster({ dataDir, nodes: 3, binary, log, usedBefore: hadVenue(dataDir) })
+    const cluster = await startLocalCluster({
+      dataDir,
+      nodes: 3,
+      binary,
+      log,
+      usedBefore: hadVenue(dataDir),
+      onlyQuorum,
+    })
     if (cluster.undone !== undefined)
       io.err(`A restore failed and was rolled back. ${englishOf(cluster.undone)}`)
     try {

@@ -86,6 +86,17 @@ describe('the embedded cluster', () => {
     expect(await read(second, 'seat')).toBe('sold')
   })
 
+  it('starts every node after one exits, even if it was asked for only a quorum', async () => {
+    const first = await start()
+    await write(first, 'seat', 'sold')
+    await first.stop()
+
+    const cluster = await start({ onlyQuorum: true })
+    expect(await read(cluster, 'seat')).toBe('sold')
+    cluster.nodes.find(node => node.pid !== undefined)?.signal('SIGKILL')
+    await eventually(() => expect(cluster.nodes.filter(node => node.pid !== undefined)).toHaveLength(3))
+  })
+
   it('restarts when it is full or corrupt, so that it can be repaired', async () => {
     const first = await start({ nodes: 1 })
     await write(first, 'seat', 'sold')

@@ -36,6 +36,8 @@ export interface LocalClusterOptions {
   log: Log
   /** Whether this data folder has held a venue before. If so, any node that has no data must have lost it. */
   usedBefore?: boolean
+  /** Starts the nodes that a quorum does not need only if another node fails, which saves them from indexing every key. */
+  onlyQuorum?: boolean
   /** For a test that fills the cluster. */
   leastQuotaBytes?: number | undefined
   /** Called once the supervisor has its plan, after which the nodes start even if this process is busy. */
@@ -148,7 +150,9 @@ async function startNodes(options: LocalClusterOptions, undone: Message | undefi
       slowerMs,
     )
     // A node that is indexing years of sales would compete for the CPU with the till, which is still loading.
-    const later = slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
+    const startSoon = () =>
+      slowerMs > 4 * tillLoadsMs ? setTimeout(startSpare, tillLoadsMs) : void startSpare()
+    const later = options.onlyQuorum ? undefined : startSoon()
     onLoss = startSpare
     log.info(
       { 'event.action': 'cluster-started', 'event.duration_ms': Math.round(performance.now() - begun) },

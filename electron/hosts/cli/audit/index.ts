@@ -56,7 +56,7 @@ With --terminals it also has "terminals":{"same":["T01"],"differ":[],"silent":[]
       })
       return { result, terminals: isUnasked ? nobody : everywhere && compared(everywhere, result.violations) }
     }
-    const { result, terminals } = await withCluster(invocation, (...at) =>
+    const { result, terminals } = await withCluster({ ...invocation, onlyQuorum: true }, (...at) =>
       asked === undefined ? fromTheNewest(() => audit(...at), beginsAgain(io)) : audit(...at),
     )
     const { revision, orders, claims, kept, violations } = result

@@ -41,6 +41,7 @@ const mayImport = {
     'electron/data/warehouse/reports/read.ts',
     'electron/data/warehouse/store.ts',
     'electron/data/warehouse/summary/workbook.ts',
+    'electron/data/warehouse/venue-days.ts',
   ],
   'electron/terminal': [
     'electron/cluster/background-job.ts',

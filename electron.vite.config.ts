@@ -41,6 +41,7 @@ export default defineConfig({
           warehouse: resolve(root, 'electron/data/warehouse/warehouse.ts'),
           prover: resolve(root, 'electron/checks/audit/prover.ts'),
           'backup-checker': resolve(root, 'electron/checks/audit/backup-checker.ts'),
+          'report-reader': resolve(root, 'electron/checks/report-check/report-reader.ts'),
           'backup-saver': resolve(root, 'electron/services/backups/backup-saver.ts'),
         },
         // Doc comments would add 2 MB to the package. Licence comments stay.

@@ -2,14 +2,17 @@ import type { Order } from '#shared/orders/order'
 import type { ReportName } from '#shared/reports/reports'
 import { fromTheNewest } from '../../cluster/etcd/from-the-newest'
 import type { Connection } from '../../cluster/etcd/model'
-import { keepOnly, type WarehouseSnapshot, withCopyNow } from '../../data/warehouse/read-now'
+import { keyspace, prefixEnd } from '../../data/keyspace'
+import { keepOnly, type WarehouseSnapshot, withCopyAt } from '../../data/warehouse/read-now'
 import { summarySheets } from '../../data/warehouse/summary/workbook'
+import { venueDays } from '../../data/warehouse/venue-days'
 import type { Log } from '../../platform/logging/log'
-import { calendarOf } from './calendar'
+import { type Calendar, calendarOf } from './calendar'
 import { type CashFigure, cashFigures } from './drawers'
 import { eventsIn, expectedFigures } from './expected'
 import type { Figure, FigureTable } from './figure-table'
-import { checks, figuresIn, type ReportedRows, reported, type Scope } from './reported'
+import { startReader } from './reader-process'
+import { checks, figuresIn, type ReportedRows, reported, type Scope, type WantedReports } from './reported'
 import { type StoredVenue, storedAt } from './stored'
 
 /** A figure as a report shows it (`says`), and as computed from the orders (`right`). */
@@ -28,7 +31,20 @@ export interface Difference extends Omit<FigureComparison, 'report'> {
   orders: string[]
 }
 
-type OnProgress = (done: number, total: number) => void
+interface FigureCheckOptions {
+  onProgress?(done: number, total: number): void
+  /** Called if the check starts again because its revision was compacted. */
+  onAgain?(): void
+  /** From this number of orders, it pays to start a second process for the reporting database. */
+  manyOrders?: number
+}
+
+/** The reporting database that is being checked. */
+interface CheckedDatabase extends Pick<WarehouseSnapshot, 'revision' | 'momentOf'> {
+  read(wanted: WantedReports): Promise<ReportedRows[]>
+  /** Provides a copy in this process, from which tracing a difference removes orders. */
+  withCopy(work: (copy: WarehouseSnapshot) => Promise<void>): Promise<void>
+}
 
 /** The number of days whose summaries are checked. The most recent days with sales are used. */
 const summaryDays = 7
@@ -39,70 +55,58 @@ export const traced = { differences: 5, orders: 3 }
 export const checkFigures = (
   connection: Connection,
   log: Log,
-  onProgress?: OnProgress,
-  onAgain?: () => void,
+  { onProgress, onAgain, manyOrders = 5_000 }: FigureCheckOptions = {},
 ) =>
-  fromTheNewest(() => withCopyNow(connection, log, copy => checkCopy(connection, copy, onProgress)), onAgain)
+  fromTheNewest(async () => {
+    const prefix = keyspace.order.prefix()
+    const { revision, count } = await connection.range(prefix, prefixEnd(prefix), { countOnly: true })
+    const withCopy = <T>(work: (copy: WarehouseSnapshot) => Promise<T>) =>
+      withCopyAt(connection, revision, log, work)
+    if (count < manyOrders) return withCopy(copy => checkCopy(connection, copy, onProgress))
+    const { momentOf } = await venueDays(connection, revision)
+    const { read, end } = startReader({ ...connection.access, revision }, log)
+    return check(connection, { revision, momentOf, read, withCopy }, onProgress).finally(end)
+  }, onAgain)
 
 /** Like `checkFigures`, but uses an existing reporting database. Tracing a difference removes orders from that database. */
-export async function checkCopy(
+export const checkCopy = (
   connection: Connection,
   copy: WarehouseSnapshot,
-  onProgress?: OnProgress,
+  onProgress?: FigureCheckOptions['onProgress'],
+) =>
+  check(
+    connection,
+    { ...copy, read: wanted => reported(copy.store, wanted), withCopy: work => work(copy) },
+    onProgress,
+  )
+
+async function check(
+  connection: Connection,
+  database: CheckedDatabase,
+  onProgress: FigureCheckOptions['onProgress'],
 ): Promise<{ orders: number; figures: number; differences: Difference[] }> {
-  const stored = await storedAt(connection, copy.revision)
+  const stored = await storedAt(connection, database.revision)
   const all = stored.orders
   const cash = cashFigures(stored)
-  const when = calendarOf(copy.momentOf)
+  const when = calendarOf(database.momentOf)
   const days = [...new Set(all.map(order => when({ at: order.startedAt }).day))].sort().slice(-summaryDays)
   const currencies = [...new Set(all.map(order => order.currency))]
+  const scopes = [{}, ...days.map(day => ({ day }))]
   let done = 0
-
-  /** Reads the reports while it calculates their figures. */
-  async function compare(venue: StoredVenue, currency: string, scopes: Omit<WantedScope, 'currency'>[]) {
-    const eventIds = eventsIn(venue.orders.filter(order => order.currency === currency))
-    const readAll = async () => {
-      const said: ReportedRows[][] = []
-      for (const scope of scopes) {
-        if (venue === stored) onProgress?.(done++, currencies.length * scopes.length)
-        said.push(await reported(copy.store, { ...scope, currency }, eventIds))
-      }
-      return said
-    }
-    const reading = readAll()
-    const calculating = expectedFigures(venue, {
-      currency,
-      when,
-      days: scopes.flatMap(({ day }) => day ?? []),
-    })
-    // The database must not be closed under a running query.
-    await Promise.allSettled([reading, calculating])
-    const [said, { allTime, days }] = [await reading, await calculating]
-    return scopes.map(({ day }, n) =>
-      compareScope(day ? { currency, day } : { currency }, said[n] ?? [], days.get(day ?? '') ?? allTime),
-    )
-  }
-
+  const read: CheckedDatabase['read'] = wanted =>
+    database.read(wanted).finally(() => onProgress?.(++done, currencies.length * scopes.length))
   const compared: Comparison[] = []
   for (const currency of currencies)
-    compared.push(...(await compare(stored, currency, [{}, ...days.map(day => ({ day }))])))
+    compared.push(...(await compare(stored, scopes, { currency, when, read })))
 
   const differences = compared
     .flatMap(({ wrong }) => wrong)
     .map(figure => ({ ...figure, orders: [] as string[] }))
-  for (const difference of differences.slice(0, traced.differences)) {
-    const { currency, report, row, column } = difference
-    const isIt = (figure: FigureComparison) =>
-      figure.report === report && figure.row === row && figure.column === column
-    const suspects = all.filter(order => order.currency === currency)
-    const causes = await causesAmong(suspects, traced.orders, async orders => {
-      await keepOnly(copy, all, orders)
-      return (await compare({ ...stored, orders }, currency, [difference])).some(({ wrong }) =>
-        wrong.some(isIt),
-      )
+  if (differences.length > 0)
+    await database.withCopy(async copy => {
+      for (const difference of differences.slice(0, traced.differences))
+        difference.orders = await trace(difference, stored, copy)
     })
-    difference.orders = causes.map(order => order.number)
-  }
   const ofCash = cash
     .filter(({ says, right }) => says !== right)
     .map((figure): Difference => ({ ...figure, orders: [] }))
@@ -113,7 +117,42 @@ export async function checkCopy(
   }
 }
 
-type WantedScope = Parameters<typeof reported>[1]
+/** Reads the reports of each scope while it calculates their figures. */
+async function compare(
+  venue: StoredVenue,
+  scopes: readonly Pick<WantedReports, 'day' | 'report'>[],
+  { currency, when, read }: { currency: string; when: Calendar; read: CheckedDatabase['read'] },
+): Promise<Comparison[]> {
+  const eventIds = eventsIn(venue.orders.filter(order => order.currency === currency))
+  const reading = scopes.map(scope => read({ ...scope, currency, eventIds }))
+  const calculating = expectedFigures(venue, { currency, when, days: scopes.flatMap(({ day }) => day ?? []) })
+  // The database must not be closed under a running query.
+  await Promise.allSettled([...reading, calculating])
+  const [said, { allTime, days }] = [await Promise.all(reading), await calculating]
+  return scopes.map(({ day }, n) =>
+    compareScope(day ? { currency, day } : { currency }, said[n] ?? [], days.get(day ?? '') ?? allTime),
+  )
+}
+
+/** @returns the numbers of the first few orders that cause the difference */
+async function trace(
+  difference: FigureComparison,
+  stored: StoredVenue,
+  copy: WarehouseSnapshot,
+): Promise<string[]> {
+  const { currency, report, row, column } = difference
+  const isIt = (figure: FigureComparison) =>
+    figure.report === report && figure.row === row && figure.column === column
+  const when = calendarOf(copy.momentOf)
+  const read: CheckedDatabase['read'] = wanted => reported(copy.store, wanted)
+  const suspects = stored.orders.filter(order => order.currency === currency)
+  const causes = await causesAmong(suspects, traced.orders, async orders => {
+    await keepOnly(copy, stored.orders, orders)
+    const compared = await compare({ ...stored, orders }, [difference], { currency, when, read })
+    return compared.some(({ wrong }) => wrong.some(isIt))
+  })
+  return causes.map(order => order.number)
+}
 
 /** How many figures were compared, and those that differ. */
 interface Comparison {

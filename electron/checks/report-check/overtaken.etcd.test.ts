@@ -25,7 +25,7 @@ it('restarts if space is reclaimed while it is reading, and reports this', async
     yield* keys.pages(...asked)
   }
   const onAgain = vi.fn()
-  expect(await checkFigures(overtaken, quietLog, undefined, onAgain)).toMatchObject({
+  expect(await checkFigures(overtaken, quietLog, { onAgain })).toMatchObject({
     orders: 1,
     differences: [],
   })

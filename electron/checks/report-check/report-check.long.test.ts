@@ -269,7 +269,10 @@ it.each(seeds(20))(
   400_000,
 )
 
-it('identifies the order that causes a difference', async () => {
+it.each([
+  ['in one process', {}],
+  ['in two processes', { manyOrders: 1 }],
+])('identifies the order that causes a difference, %s', async (_, options) => {
   const till = await venue.start('T01')
   const orders: Order[] = []
   for (let slot = 0; slot < 6; slot++) {
@@ -299,7 +302,7 @@ it('identifies the order that causes a difference', async () => {
       success: [put(keyspace.order.key(order.orderId), keyspace.order.encode(value))],
     })
   await store({ ...order, refunds: [refund] })
-  const { differences } = await checkFigures(venue.keys, quietLog).finally(() => store(order))
+  const { differences } = await checkFigures(venue.keys, quietLog, options).finally(() => store(order))
   expect(differences[0]).toMatchObject({
     report: 'overview',
     column: 'refunds',
@@ -307,6 +310,7 @@ it('identifies the order that causes a difference', async () => {
     right: -7,
     orders: [order.number],
   })
+  expect(await checkFigures(venue.keys, quietLog, options)).toMatchObject({ orders: 6, differences: [] })
 })
 
 it('identifies the journal entries and liability that a faulty reporting database would show', async () => {

@@ -101,11 +101,15 @@ export interface ReportedRows {
   eventId?: string
 }
 
-/** Reads the reports of a scope. Pass `report` to read only one report. */
+/** The reports of a scope, or only `report`. The reports on a single event are read for each of `eventIds`. */
+export interface WantedReports extends Scope {
+  report?: ReportName
+  eventIds: readonly string[]
+}
+
 export async function reported(
   store: Store,
-  { currency, day, report }: Scope & { report?: ReportName },
-  eventIds: readonly string[],
+  { currency, day, report, eventIds }: WantedReports,
 ): Promise<ReportedRows[]> {
   const read = (questions: readonly ReportQuestion[]) => readReports(store, questions, Date.now())
   if (day) {

@@ -1,5 +1,6 @@
 import type { VenueMoment } from '#shared/base/business-day'
-import type { Connection } from '../../cluster/etcd/model'
+import { aheadOf } from '../../cluster/etcd/ahead-of'
+import { ClusterFailure, type Connection, type KeyValue } from '../../cluster/etcd/model'
 import { mirror } from '../../cluster/etcd/watch'
 import type { Log } from '../../platform/logging/log'
 import { type Aggregate, keyspace } from '../keyspace'
@@ -125,11 +126,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     after,
     prefix: '',
     onState: () => {},
-    // Baskets are only taken from the watch, because those in a restored backup may have been sold long ago.
-    snapshotPrefixes: [...tellings.values()]
-      .filter(telling => !staysWhenOver(telling))
-      .map(({ kind }) => kind.prefix())
-      .filter(prefix => !readLast.includes(prefix)),
+    snapshotPrefixes: firstPrefixes(),
     onSnapshot() {
       let done = 0
       let total = 0
@@ -143,11 +140,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
       return {
         take(kvs) {
           // The work is pipelined: while one page is being written, the next is read and computed.
-          const replacements = replacementsOf(
-            kvs.map(({ key, value }) => [key, { value, isFirst: true }]),
-            momentOf,
-            log,
-          )
+          const replacements = replacementsOf(asFirst(kvs), momentOf, log)
           const before = turn
           void inTurn(async () => {
             await store.write(replacements)
@@ -158,7 +151,7 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
         },
         async others({ revision }) {
           await turn
-          return [...(await withBlocks(store, connection, revision)), keyspace.audit.prefix()]
+          return lastPrefixes(options, revision)
         },
         done(snapshot) {
           position = snapshot
@@ -213,6 +206,44 @@ export async function startLoader(options: LoaderOptions): Promise<Loader> {
     },
   }
 }
+
+/**
+ * Fills a store with the state at one revision, without following the cluster afterwards.
+ * @throws ClusterFailure `compacted` if that revision has been compacted
+ */
+export async function loadOnce(options: Omit<LoaderOptions, 'onState'>, revision: number): Promise<void> {
+  const { connection, store, momentOf, log } = options
+  const { clusterId } = await connection.range('', '\0', { limit: 1 })
+  // Small enough for a page's rows to be computed well within the deadline of the next page, even on a busy computer.
+  const pageSize = 1_000
+  async function load(prefixes: readonly string[]) {
+    for (const prefix of prefixes)
+      for await (const page of aheadOf(connection.pages(prefix, { revision, pageSize }))) {
+        if (page.clusterId !== clusterId)
+          throw new ClusterFailure('unavailable', 'The cluster changed during the snapshot')
+        await store.write(replacementsOf(asFirst(page.kvs), momentOf, log))
+      }
+  }
+  await store.clear()
+  await load(firstPrefixes())
+  await load(await lastPrefixes(options, revision))
+  await store.write([], { clusterId, revision })
+}
+
+/** Baskets are only taken from the watch, because those in a restored backup may have been sold long ago. */
+const firstPrefixes = () =>
+  [...tellings.values()]
+    .filter(telling => !staysWhenOver(telling))
+    .map(({ kind }) => kind.prefix())
+    .filter(prefix => !readLast.includes(prefix))
+
+const lastPrefixes = async (
+  { store, connection }: Pick<LoaderOptions, 'store' | 'connection'>,
+  revision: number,
+) => [...(await withBlocks(store, connection, revision)), keyspace.audit.prefix()]
+
+const asFirst = (kvs: readonly KeyValue[]) =>
+  kvs.map(({ key, value }) => [key, { value, isFirst: true }] as const)
 
 async function countOf(connection: Connection): Promise<number> {
   const { count } = await connection.range(keyspace.order.prefix(), 'order;', { countOnly: true })

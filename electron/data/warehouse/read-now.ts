@@ -1,10 +1,11 @@
 import type { Order } from '#shared/orders/order'
 import type { ReportPage, ReportQuestion } from '#shared/reports/contract'
+import { fromTheNewest } from '../../cluster/etcd/from-the-newest'
 import type { Connection } from '../../cluster/etcd/model'
 import type { Log } from '../../platform/logging/log'
 import type { WarehouseRow } from './append'
 import { factsOf, orderTables, rowsByTable } from './facts/order-facts'
-import { startLoader } from './loader'
+import { loadOnce } from './loader'
 import { readReports } from './reports/read'
 import { openStore, type Store } from './store'
 import { type VenueCalendar, venueDays } from './venue-days'
@@ -14,24 +15,32 @@ export interface WarehouseSnapshot extends Omit<VenueCalendar, 'name'> {
   revision: number
 }
 
-/** Runs `work` on a temporary in-memory copy of the cluster's current state. The copy does not change while `work` runs. */
-export async function withCopyNow<T>(
+/** Runs `work` on a temporary in-memory copy of the cluster's state at `revision`. */
+export async function withCopyAt<T>(
   connection: Connection,
+  revision: number,
   log: Log,
   work: (copy: WarehouseSnapshot) => Promise<T>,
 ): Promise<T> {
-  const { revision: now } = await connection.range('', '\0', { limit: 1 })
-  const { name, ...venue } = await venueDays(connection)
+  const { name, ...venue } = await venueDays(connection, revision)
   const store = await openStore(':memory:', name)
   try {
-    const loader = await startLoader({ connection, store, momentOf: venue.momentOf, log, onState: () => {} })
-    await loader.reached(now).finally(loader.close)
-    const loaded = await store.read(reader => reader.runAndReadAll('SELECT revision FROM loaded'))
-    return await work({ ...venue, store, revision: Number(loaded.getRows()[0]?.[0] ?? now) })
+    await loadOnce({ connection, store, momentOf: venue.momentOf, log }, revision)
+    return await work({ ...venue, store, revision })
   } finally {
     store.close()
   }
 }
+
+/** Like `withCopyAt`, at the latest revision. */
+export const withCopyNow = <T>(
+  connection: Connection,
+  log: Log,
+  work: (copy: WarehouseSnapshot) => Promise<T>,
+) =>
+  fromTheNewest(async () =>
+    withCopyAt(connection, (await connection.range('', '\0', { limit: 1 })).revision, log, work),
+  )
 
 /** Reads reports from a temporary copy of the current state. */
 export async function readNow(

@@ -25,13 +25,17 @@ export const calendarOf = ({ businessDayStartsAt, ...settings }: CalendarSetting
   momentOf: businessDays(settings.timeZone, businessDayStartsAt),
 })
 
-export const venueDays = async (connection: Connection) => calendarOf(await readCalendarSettings(connection))
+export const venueDays = async (connection: Connection, revision?: number) =>
+  calendarOf(await readCalendarSettings(connection, revision))
 
 /** Uses the venue's time zone, or UTC if the cluster has no venue yet. */
-export async function readCalendarSettings(connection: Connection): Promise<CalendarSettings> {
-  const chosen = await connection.get(keyspace.config.venue.key())
+export async function readCalendarSettings(
+  connection: Connection,
+  revision?: number,
+): Promise<CalendarSettings> {
+  const chosen = await connection.get(keyspace.config.venue.key(), { revision })
   const prefix = keyspace.venue.prefix()
-  const { kvs } = await connection.range(prefix, prefixEnd(prefix))
+  const { kvs } = await connection.range(prefix, prefixEnd(prefix), { revision })
   const venues = kvs.flatMap(kv => {
     const venue = keyspace.venue.decode(kv.value)
     return venue.ok ? [venue.value] : []
@@ -39,7 +43,7 @@ export async function readCalendarSettings(connection: Connection): Promise<Cale
   const setting = chosen && keyspace.config.venue.decode(chosen.value)
   const named = setting?.ok ? venues.find(({ venueId }) => venueId === setting.value.venueId) : undefined
   const { timeZone = 'UTC', businessDayStartsAt = usualDayStart } = named ?? venues[0] ?? {}
-  const stored = await connection.get(keyspace.config.region.key())
+  const stored = await connection.get(keyspace.config.region.key(), { revision })
   const decoded = stored && keyspace.config.region.decode(stored.value)
   const region = decoded?.ok ? decoded.value : undefined
   return {

@@ -17,9 +17,12 @@ With --json the last line is {"ok","orders","figures","differences":[{"currency"
     const { flags, positionals, io } = invocation
     if (positionals.length > 0)
       throw new CommandFailure(`check-figures takes flags only, not "${positionals[0]}".`, 2)
-    const checked = await withCluster(invocation, (connection, log) => {
+    const checked = await withCluster({ ...invocation, onlyQuorum: true }, (connection, log) => {
       io.err('Recalculating every report. This can take several minutes for a large venue.')
-      return checkFigures(connection, log, progressLines(io, 'Comparing'), beginsAgain(io))
+      return checkFigures(connection, log, {
+        onProgress: progressLines(io, 'Comparing'),
+        onAgain: beginsAgain(io),
+      })
     })
     const ok = checked.differences.length === 0
     if (flags.json) io.out(JSON.stringify({ ok, ...checked }))

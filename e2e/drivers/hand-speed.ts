@@ -3,8 +3,8 @@ import type { Page } from '@playwright/test'
 /** The gap between a practised typist's key presses. The page treats much faster input as a barcode scan. */
 const betweenKeysMs = 55
 
-/** The counter ignores these keys until the cashier has had time to read a new notice. */
-const paying = /^(Enter|F9|F10|Alt\+[gi]|Control\+(o|Enter))$/i
+/** The counter takes these keys as typed past a new notice, until the cashier has had time to read it. */
+const selling = /^(Enter|F\d+|Alt\+[gi]|Control\+(o|Enter))$/i
 const readingMs = 750
 
 /** Slows a page's keyboard to human speed, unless the caller passes its own `delay`. */
@@ -17,8 +17,8 @@ export function atHandSpeed(page: Page): Page {
     // The till treats an Enter straight after these keys as accidental. A spec does not pause to read the screen, so
     // press Shift in between. Use `pressTwice` to test an accidental Enter.
     if (key === 'Enter' && ['Enter', 'F9'].includes(last)) await press('Shift')
-    if (paying.test(key) && (await page.locator('[role="alert"][aria-label="Notice"]').count()) > 0)
-      await page.waitForTimeout(readingMs)
+    if (selling.test(key) && (await page.locator('[role="alert"][aria-label="Notice"]').count()) > 0)
+      await (key === 'Enter' ? page.waitForTimeout(readingMs) : press('Shift'))
     last = key
     await press(key, options)
     await page.waitForTimeout(betweenKeysMs)

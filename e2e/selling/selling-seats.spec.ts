@@ -62,7 +62,8 @@ test(
       // A second Enter within half a second would count as a double press.
       await counter.page.waitForTimeout(500)
       await keyboard.press('Enter')
-      await expect(counter.page.getByRole('heading', { level: 1, name: /T02-/ })).toBeVisible()
+      const number = `${await south.terminalId()}-`
+      await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
       await keyboard.press('Alt+l')
       await keyboard.press('Enter')
       await expect(south.seat('4')).toHaveAccessibleName(/Zone/)

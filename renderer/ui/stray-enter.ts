@@ -15,7 +15,7 @@ const typedPast = new WeakSet<Event>()
 let leadAt: number | undefined
 /** The time of the last ignored key, provided that only digits have been typed since. */
 let ignoredAt: number | undefined
-/** The time of the last unexpected message, or of the last key of an amount or a payment typed past it without a pause. */
+/** The time of the last unexpected message, or of the last key of a sale that was typed past it without a pause. */
 let surprisedAt: number | undefined
 let handled: KeyboardEvent | undefined
 
@@ -44,7 +44,7 @@ export function noteKey(event: KeyboardEvent, first?: KeyboardEvent): void {
   if (!first) {
     leadAt = isEnter || key === 'F9' ? timeStamp : undefined
     // Ctrl and Alt begin the shortcut of a payment method.
-    const goesOn = isDigit || leadAt !== undefined || key === 'Control' || key === 'Alt'
+    const goesOn = isDigit || isEnter || /^(F\d+|Control|Alt)$/.test(key)
     surprisedAt = isUnread && goesOn ? Math.max(timeStamp, surprisedAt ?? 0) : undefined
   }
   window.addEventListener('pointerdown', forgetKeys, { capture: true, once: true })
@@ -62,6 +62,9 @@ export function noteIgnoredKey(): void {
 export function noteMessage(): void {
   if (!currentKey()) surprisedAt = performance.now()
 }
+
+/** Whether the user has neither paused nor clicked since an unexpected message appeared, as of the last key. */
+export const isMessageUnread = (): boolean => surprisedAt !== undefined
 
 const isCurrentIn = (keys: WeakSet<Event>) => {
   const key = currentKey()

@@ -71,8 +71,10 @@ export function pressPrice(index: number, away: boolean): void {
     notify({ tone: 'warn', what: counterText.keyNeeds.tickets, next: '' })
   else if (away && type.sells.by === 'zones') takeSeatAway(choice, key.priceType)
   else if (away) takeAway(type, key.priceType)
-  else if (whyNot) refuseToSell(choice, type, whyNot)
-  else if (!isSold) void refusePrice(choice, type, key)
+  else if (whyNot) {
+    takeCount()
+    refuseToSell(choice, type, whyNot)
+  } else if (!isSold) void refusePrice(choice, type, key)
   else addAsTyped({ ticketType: type.type, priceType: key.priceType, priceName: key.name, accessible: 0 })
 }
 
@@ -201,19 +203,23 @@ export function toggleSeat(place: PlaceId, zone: string): void {
   void places.toggleSeat({ ...place, ticketType: offer.type.type, priceType })
 }
 
+/** The quantity typed for a refused price key. It is cleared, so that it does not apply to the next key. */
+function takeCount(): number {
+  const meant = typedCount(useDesk.getState().typed, currentBill())
+  if (meant.means !== 'cash') clearDigits()
+  return 'count' in meant ? meant.count : 1
+}
+
 /** Reports that the chosen ticket type lacks this price, and offers the types that have it. */
 async function refusePrice(
   choice: EventSelection,
   type: TicketType,
   { priceType, name }: Pick<Price, 'priceType' | 'name'>,
 ) {
-  const { typed } = useDesk.getState()
-  const { totalMinor, currency } = currentBill()
-  const meant = typedCount(typed, { totalMinor, currency })
-  if (meant.means !== 'cash') clearDigits()
+  const count = takeCount()
   const prices = choice.offers.flatMap(offer => offer.type.prices)
   const party = prices.find(price => price.priceType === priceType)?.party ?? 1
-  const priceTypes = Array<string>(party * ('count' in meant ? meant.count : 1)).fill(priceType)
+  const priceTypes = Array<string>(party * count).fill(priceType)
   const { elsewhere } = await finder()
   const found = elsewhere(choice, { ticketType: type.type, priceTypes, accessible: 0 }, [])
   notify(noSuchPriceNotice(counterText.noSuchPrice(named(type.name), named(name)), found))

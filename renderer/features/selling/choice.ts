@@ -47,10 +47,10 @@ export function currentChoice(): EventSelection | undefined {
 }
 
 /** Resets the choice to the event's default offer, so that the previous customer's zone does not carry over. */
-export function chooseUsual(freed?: readonly string[]): void {
+export function chooseUsual(last?: readonly string[]): void {
   const choice = currentChoice()
   // Pin the choice, so that it stays even if a ticket type closes.
-  useDesk.setState({ ticketType: choice && usualOffer(choice.inventory, choice.offers, freed)?.type.type })
+  useDesk.setState({ ticketType: choice && usualOffer(choice.inventory, choice.offers, last)?.type.type })
 }
 
 /** `currentChoice` as a hook. `offers` stays the same object while nothing about the tickets changes. */

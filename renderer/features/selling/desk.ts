@@ -94,7 +94,7 @@ export function clearChoice({ keepsNotice = false } = {}): void {
 const isDeclined = (sale: CurrentSale) => sale.step === 'device' && sale.is === 'declined'
 
 /** Keeps the desk in sync with the till. @returns a function that unsubscribes */
-export function followTill(onNextCustomer: (freed: readonly string[]) => void): () => void {
+export function followTill(onNextCustomer: (last: readonly string[]) => void): () => void {
   const stops = [
     useTill.subscribe((now, before) => {
       // Clear the typed digits when their sale ends.
@@ -112,8 +112,7 @@ export function followTill(onNextCustomer: (freed: readonly string[]) => void): 
       if (!isTillInUse(before) && isTillInUse(now) && !isByPriceKey) clearDigits()
       if (before.orderId !== undefined && now.orderId === undefined && !isTillInUse(now)) {
         const { ticketType } = useDesk.getState()
-        const isSold = now.lastSale !== before.lastSale || before.sale.step !== 'open'
-        onNextCustomer(isSold || ticketType === undefined ? [] : [ticketType])
+        onNextCustomer(ticketType === undefined ? [] : [ticketType])
       }
     }),
     useExchange.subscribe((now, before) => {

@@ -37,15 +37,16 @@ export function chosenOffer(
 
 /**
  * The default offer for a new customer: the first offer that is on sale and has a place available.
- * @param freed ticket types whose places were just released, which the inventory may not show yet
+ * @param last the last customer's ticket types. They count as available, because their places may just have been released,
+ * and because the cashier must be told that they are sold out before the price keys sell another.
  */
 export function usualOffer(
   inventory: Pick<PlannedInventory, 'areas' | 'plan'>,
   offers: readonly TicketOffer[],
-  freed: readonly string[] = [],
+  last: readonly string[] = [],
 ): TicketOffer | undefined {
   const hasPlace = (type: TicketType) =>
-    freed.includes(type.type) || availabilityIn(inventory, [type]).left > 0
+    last.includes(type.type) || availabilityIn(inventory, [type]).left > 0
   return offers.find(({ type, whyNot }) => !whyNot && hasPlace(type)) ?? chosenOffer(offers, undefined)
 }
 

@@ -8,10 +8,10 @@ import { optionId } from './event-row'
 /** The id of the field that `/` focuses. */
 export const searchFieldId = 'counter-search'
 
-/** Whether the cashier has typed a search, and has not chosen an event yet. */
-export function isSearching(): boolean {
+/** The search that the cashier is typing. It is empty once an event has been chosen. */
+export function searchInProgress(): string {
   const focused = document.activeElement
-  return focused instanceof HTMLInputElement && focused.id === searchFieldId && focused.value.trim() !== ''
+  return focused instanceof HTMLInputElement && focused.id === searchFieldId ? focused.value.trim() : ''
 }
 
 export interface SearchFieldProps {

@@ -54,7 +54,8 @@ import { type KeyCommandName, type KeyRow, keyTable } from './key-table'
 import { closesForm, type KeyCommand, paying, rowOf } from './keys'
 import { isSaid, unmetOf } from './needs'
 import type { KeyContext } from './situation'
-import { sayKeysIgnored, sayWhyNot } from './why-not'
+import { sayKeysIgnored } from './unread'
+import { sayWhyNot } from './why-not'
 
 /** The action for each command in the key table. */
 const acts: Record<KeyCommandName, (given: KeyCommand) => void> = {

@@ -3,19 +3,18 @@ import { focusPlace } from '../../../ui/focus-place'
 import { hearKeys, isModifier, pressAgain } from '../../../ui/heard-keys'
 import { keysWaitFor } from '../../../ui/next-screen'
 import { carriesOut, clicksBetween, isAnswerAgain } from '../../../ui/one-press'
-import { noteMessage } from '../../../ui/stray-enter'
 import { createTypeAhead } from '../../../ui/type-ahead'
 import { awaitedForm } from '../../../ui/use-form-action'
 import { isInPart } from '../../../ui/use-own-keys'
 import { useDesk } from '../desk'
 import { awaitChoice, awaitedChoice } from '../events/awaited-choice'
-import { isSearching } from '../events/search-field'
+import { searchInProgress } from '../events/search-field'
 import { lettingGo } from '../letting-go'
 import { areSeatsUnderWay, seatsHeld } from '../seating/seat-keys'
 import { awaitedInventory, awaitedSale, until } from './awaited'
 import type { KeyCommandName } from './key-table'
 import { commandOf, rowOf } from './keys'
-import { sayKeysIgnored } from './why-not'
+import { followUnread, sayKeysIgnored } from './unread'
 
 /*
  * Keeps the cashier's input in order, without losing any of it. A key press or click that depends on a response from the
@@ -61,8 +60,7 @@ export function keepKeysInTurn(): () => void {
     if (focusPlace(target instanceof Element ? target : null) === 'text') typeAhead.forget()
   }
   window.addEventListener('pointerdown', onPointerDown, { capture: true })
-  // A quick refusal arrives before the keys that a slow one would drop. The offer to refill an emptied basket is expected.
-  const stopReading = useNotice.subscribe(({ notice }) => notice && !lettingGo() && noteMessage())
+  const stopReading = followUnread()
   return () => {
     stopHearing()
     stopReading()
@@ -87,7 +85,10 @@ function awaitedBy(event: KeyboardEvent): Promise<boolean> | undefined {
   const place = focusPlace(focused)
   const command = commandOf(event, place)
   // During a search, a key that adds tickets is meant for the event that is found, and never for the one on the screen.
-  if (command && adding.has(command.does) && isSearching()) awaitChoice()
+  const search = command && adding.has(command.does) ? searchInProgress() : ''
+  // A number at the end could be a date or the quantity, so the key is dropped.
+  if (/\d$/.test(search)) return Promise.resolve(false)
+  if (search) awaitChoice()
   // Keys pressed after Enter are no longer meant for the search field or the form, even if it still has the focus.
   const isInForm = focused !== null && isInPart(focused)
   const answer = awaitedChoice() ?? awaitedForm() ?? (isInForm ? awaitedSale(useTill) : undefined)

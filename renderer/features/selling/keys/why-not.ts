@@ -3,15 +3,6 @@ import { counterText } from '../../../ui/text'
 import { clearDigits } from '../desk'
 import type { ExplainedNeed } from './needs'
 
-/** Tells the cashier that keys typed ahead had no effect. The notice that stopped them stays, with its offers. */
-export function sayKeysIgnored(): void {
-  const { notice } = useNotice.getState()
-  const { what, next, besides } = counterText.keysForgotten
-  if (!notice) notify({ tone: 'warn', what, next })
-  else if (notice.what !== what && !notice.next.includes(besides))
-    notify({ ...notice, next: `${besides} ${notice.next}` })
-}
-
 /** Tells the cashier which precondition a key or button lacks. */
 export function sayWhyNot(need: ExplainedNeed): void {
   const { notice } = useNotice.getState()

@@ -7,6 +7,7 @@ import { useInventory } from '../../../stores/inventory'
 import { answersQuestion } from '../../../ui/one-press'
 import { named } from '../../../ui/text'
 import { canChange } from '../acts'
+import { currentChoice } from '../choice'
 import { carryOut, situationNow } from '../keys/commands'
 import { inTurn } from '../keys/in-turn'
 import { askAboutBlocked } from './blocked-seats'
@@ -32,7 +33,7 @@ export interface NamedSeats {
   holdForHouse: (() => void) | undefined
 }
 
-/** The displayed event's seats that match the text. Sections in which all the matching seats are available come first. */
+/** The displayed event's seats that match the text. Sections in which they are all available come first, then the selected zone. */
 export function seatsNamed(text: string): NamedSeats[] {
   const [shown, map] = [useInventory.getState(), currentSeats()]
   if (shown.status !== 'shown' || !map) return []
@@ -44,6 +45,9 @@ export function seatsNamed(text: string): NamedSeats[] {
   const isTaken = (index: number) =>
     isSomeoneElses(looks[index]) ||
     parkedWith({ eventId, areaId: areaOf(plan, index).areaId, slot: plan.slot[index] ?? 0 })
+  const sells = currentChoice()?.chosen?.type.sells
+  const isInOtherZone = (index: number) =>
+    sells?.by === 'zones' && !sells.zones.includes(plan.zones[plan.zone[index] ?? -1] ?? '')
   return typedSeats(plan, text)
     .map(seats => ({
       seats,
@@ -55,7 +59,8 @@ export function seatsNamed(text: string): NamedSeats[] {
       (one, other) =>
         one.notFree.length - other.notFree.length ||
         unsold(one.blocked) - unsold(other.blocked) ||
-        one.blocked.length - other.blocked.length,
+        one.blocked.length - other.blocked.length ||
+        one.seats.filter(isInOtherZone).length - other.seats.filter(isInOtherZone).length,
     )
     .map(({ seats, free, blocked, notFree }) => {
       const take = () => takeSeats(eventId, plan, { free: notFree.length > 0 ? [] : free, notFree })

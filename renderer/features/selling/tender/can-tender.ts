@@ -21,8 +21,10 @@ export function canTender(): boolean {
   if (sellingNow().is !== 'possible' || useTill.getState().sale.step !== 'open' || itemCount === 0)
     return false
   if (remindOfInput()) return false
+  const { isCount, stopsEnter, remedy } = useNotice.getState().notice ?? {}
   const isAsking =
-    useNotice.getState().notice?.isCount ||
+    isCount ||
+    (stopsEnter && remedy) ||
     useApprovalRequest.getState().asked ||
     useDrawerQuestion.getState().question
   if (isAsking) sayWhyNot('answer')

@@ -307,6 +307,7 @@ export const counterText: Catalogue['counterText'] = {
     what: 'Dieses Enter war vielleicht ein Versehen; nichts ist gebucht.',
     next: 'Drücken Sie es noch einmal, wenn der Bildschirm stimmt.',
   },
+  notAllAdded: 'Es wurden nicht alle Tickets hinzugefügt. Prüfen Sie den Warenkorb.',
   keysForgotten: {
     what: 'Die letzten Tasten blieben ohne Wirkung.',
     next: 'Prüfen Sie die Veranstaltung und den Warenkorb, und drücken Sie sie erneut.',

@@ -345,6 +345,7 @@ export const counterText = {
     what: 'Enter was ignored in case you pressed it by accident.',
     next: 'Check the details, then press Enter again to confirm.',
   },
+  notAllAdded: 'Not all tickets were added. Check the basket.',
   keysForgotten: {
     what: 'Your last key presses were ignored.',
     next: 'Check the event and the basket, then press them again.',

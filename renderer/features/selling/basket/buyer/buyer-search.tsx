@@ -9,7 +9,7 @@ import { controlLook } from '../../../../ui/field'
 import { PasswordMark } from '../../../../ui/password-mark'
 import { buyerText } from '../../../../ui/text'
 import { failureSentence } from '../../../../ui/text/failures'
-import { useFormAction } from '../../../../ui/use-form-action'
+import { keysWaitForForm, useFormAction } from '../../../../ui/use-form-action'
 import { useOwnKeys } from '../../../../ui/use-own-keys'
 import { KeepsTyped } from '../keeps-typed'
 import { takeLanguageOf } from '../ticket-language'
@@ -20,11 +20,8 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
   const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const [isNew, setNew] = useState(false)
-  /**
-   * The search text when Enter was pressed before the results arrived. Enter takes effect once they arrive, unless the
-   * text has changed.
-   */
-  const [enteredFor, setEnteredFor] = useState<string>()
+  /** An Enter that was pressed before the results for `text` arrived. It waits for them, and so do the keys after it. */
+  const [early, setEarly] = useState<{ text: string; settle(isChosen: boolean): void }>()
   const { found, failure } = useCustomers(text)
   const input = useRef<HTMLInputElement>(null)
   const listId = useId()
@@ -40,12 +37,15 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
   }, [isNew])
 
   useEffect(() => {
-    if (enteredFor === undefined || found?.text !== enteredFor) return
-    setEnteredFor(undefined)
+    if (failure) setEarly(undefined)
+    if (!early || found?.text !== early.text) return
+    setEarly(undefined)
     const [first] = found.customers
     if (first) void run(first)
     else setNew(true)
-  }, [enteredFor, found, run])
+    early.settle(true)
+  }, [early, found, failure, run])
+  useEffect(() => () => early?.settle(false), [early])
 
   const typed = text.trim()
   const customers = found?.customers ?? []
@@ -66,7 +66,7 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
   function enter() {
     if (!isListed) input.current?.focus()
     else if (found?.text === typed) choose(chosen)
-    else setEnteredFor(typed)
+    else if (!failure) void keysWaitForForm(new Promise(settle => setEarly({ text: typed, settle })))
   }
 
   const root = useOwnKeys({
@@ -100,7 +100,7 @@ export function BuyerSearch({ onClose }: { onClose(): void }) {
           value={text}
           onChange={event => {
             setText(event.target.value)
-            setEnteredFor(undefined)
+            setEarly(undefined)
             setAt(0)
           }}
           className={classes(controlLook, 'h-11')}

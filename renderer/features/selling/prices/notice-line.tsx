@@ -31,11 +31,11 @@ export function NoticeLine({
       className={classes('flex min-h-9 shrink-0 items-center gap-2 border-t px-3 text-meta', box)}
     >
       <CircleAlert size={16} aria-hidden className={classes('shrink-0', words)} />
-      <div className="flex min-w-0 grow flex-wrap items-center gap-x-2 gap-y-1 py-1">
-        <p className="line-clamp-3 min-w-0 grow basis-52 text-ink" title={`${what} ${next}`}>
+      <div className="flex min-w-0 grow flex-wrap items-center gap-x-2">
+        <p className="line-clamp-4 min-w-0 grow basis-44 py-px text-ink" title={`${what} ${next}`}>
           <strong className={classes('font-semibold', words)}>{what}</strong> {next}
         </p>
-        <div className="flex flex-wrap items-center gap-x-2 gap-y-1 empty:hidden">
+        <div className="flex flex-wrap items-center gap-x-2 gap-y-1 py-0.75 empty:hidden">
           {isSoldOut && (
             <>
               <HouseSeatsLeft />

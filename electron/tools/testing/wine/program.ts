@@ -26,7 +26,9 @@ export interface WineProgram {
 export function startProgram(args: string[], env: NodeJS.ProcessEnv, folder: string): WineProgram {
   const paths = [join(folder, `${randomUUID()}.out`), join(folder, `${randomUUID()}.err`)]
   const files = paths.map(path => openSync(path, 'a'))
-  const child = spawn('wine', args, { env, cwd: folder, stdio: ['ignore', ...files] })
+  // Debian's Wine has no preloader, so a randomly placed heap sometimes takes an address that a process needs to start.
+  const fixed = ['--addr-no-randomize', 'wine', ...args]
+  const child = spawn('setarch', fixed, { env, cwd: folder, stdio: ['ignore', ...files] })
   for (const file of files) closeSync(file)
   const read = () => paths.map(path => readFileSync(path, 'utf8'))
   const ended = once(child, 'exit').then(([status]) => {

@@ -18,15 +18,12 @@ export const unitTests = vitestStep(
   [`--maxWorkers=${availableParallelism()}`],
 )
 
-/**
- * The static checks, slowest first.
- *
- * @type {import('./steps.mjs').Step[]}
- */
-export const sourceChecks = [
-  // The native compiler takes a sixth of the time. `typescript` is installed for the tools that need its API.
-  { name: 'types', args: [program('typescript-native/bin/tsc'), '--build'] },
-  { name: 'dead code', args: [program('knip/bin/knip.js'), '--no-progress'] },
-  { name: 'import boundaries', args: [inProject('resources/start/boundaries.mjs')] },
+/** The native compiler takes a sixth of the time. `typescript` is installed for the tools that need its API. */
+export const typeCheck = { name: 'types', args: [program('typescript-native/bin/tsc'), '--build'] }
+
+/** @type {import('./steps.mjs').Step[]} */
+export const linters = [
   { name: 'format and lint', args: [program('@biomejs/biome/bin/biome'), 'ci', '--colors=off'] },
+  { name: 'import boundaries', args: [inProject('resources/start/boundaries.mjs')] },
+  { name: 'dead code', args: [program('knip/bin/knip.js'), '--no-progress'] },
 ]

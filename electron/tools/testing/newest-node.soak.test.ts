@@ -4,19 +4,17 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { JsonTestResults } from 'vitest/reporters'
 import { runTool } from '../../platform/os/run-tool'
-import { hasMailServers } from './mail-server'
 import { hasMicromamba, newestNode } from './newest-node'
 
-/** The tests to rerun, as pairs of path prefix and title prefix. */
-const repeated = Object.entries({
-  'electron/cluster/etcd/connection/secured.': 'checks the certificate against',
-  'electron/cluster/etcd/connection-test/connection-test.': 'are taken on both sides',
-  'electron/services/tills/invitations/invitations.': 'lets a till with a code sell',
-  ...(hasMailServers && { 'electron/services/mail/orders.': 'shows a message that comes back' }),
-})
+const repeated = [
+  'electron/cluster/etcd/connection/secured.etcd.test.ts',
+  'electron/cluster/etcd/connection-test/connection-test.long.test.ts',
+  'electron/services/tills/invitations/invitations.long.test.ts',
+  'electron/services/mail/orders.long.test.ts',
+]
 
 it.skipIf(!hasMicromamba)(
-  'runs the encryption, invitation and sales tests on the latest Node (only if micromamba can fetch it)',
+  'runs the encryption, invitation and email tests on the latest Node (only if micromamba can fetch it)',
   { timeout: 600_000 },
   async () => {
     const node = await newestNode()
@@ -26,8 +24,7 @@ it.skipIf(!hasMicromamba)(
     const report = join(folder, 'report.json')
     await runTool(node, [
       ...['node_modules/vitest/vitest.mjs', 'run', '--reporter=json', `--outputFile=${report}`],
-      `--testNamePattern=${repeated.map(([, title]) => title).join('|')}`,
-      ...repeated.map(([path]) => path),
+      ...repeated,
       // Failures are read from the report.
     ]).catch(() => {})
 
@@ -36,8 +33,7 @@ it.skipIf(!hasMicromamba)(
     expect(
       results.flatMap(({ title, failureMessages }) => failureMessages?.map(text => `${title}: ${text}`)),
     ).toEqual([])
-    const passed = results.filter(({ status }) => status === 'passed').map(({ title }) => title)
-    for (const [, title] of repeated) expect(passed).toContainEqual(expect.stringContaining(title))
+    expect(testResults).toHaveLength(repeated.length)
     expect(success).toBe(true)
   },
 )

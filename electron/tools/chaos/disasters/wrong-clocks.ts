@@ -20,6 +20,8 @@ const errors = [
   { name: 'jumps a day ahead', ms: dayMs },
   { name: 'jumps a day back', ms: -dayMs },
   { name: 'jumps five years ahead', ms: 1_826 * dayMs },
+  // The venue's clock ignores jumps and dates that are years ahead, so only the doubt and the vote guard against this one.
+  { name: 'is a year fast after a restart', ms: 365 * dayMs, restarts: true },
   { name: 'is five years fast after a restart', ms: 1_826 * dayMs, restarts: true },
   { name: 'is five years slow after a restart', ms: -1_826 * dayMs, restarts: true },
 ]

@@ -94,6 +94,7 @@ async function submit({ field, text }: { field: string; text: string }) {
   const input = () => document.querySelector<HTMLInputElement>(`input[name=${field}]`)
   while (!input()) await nextKey()
   input()?.focus()
+  input()?.select()
   document.execCommand('insertText', false, text)
   await nextKey()
   input()?.form?.requestSubmit()

@@ -31,11 +31,13 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
         await one.switchOn()
       }
       await openVenueAt(office, 3)
-      await office.asAdmin(page => page.invitations.invite({ address: office.plug.address }))
       await hatch.switchOn('--nodes', '1')
-      await until('it has joined', async () =>
-        (await hatch.page()).access.join({ code: await shownCode(office) }),
-      )
+      // If the connection test times out, that release uses up the code and saves nothing.
+      await until('it has joined', async () => {
+        await office.asAdmin(page => page.invitations.invite({ address: office.plug.address }))
+        const { saved } = await (await hatch.page()).access.join({ code: await shownCode(office) })
+        return saved
+      })
       await hatch.shutDown()
       await hatch.switchOn()
       await hatch.sell()

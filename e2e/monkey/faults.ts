@@ -120,7 +120,7 @@ export const faults: Readonly<Record<string, InjectedBug>> = {
   'lost-keys': {
     tells:
       'a key that is pressed while seats are being held does nothing, and the name behind it presses buttons',
-    foundAs: /(field|made|card) is|was typed/,
+    foundAs: /(field|made|card|tickets) is|was typed/,
     near: 'F1 Control+Enter',
     edits: [
       {

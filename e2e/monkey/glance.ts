@@ -30,8 +30,8 @@ export interface Glance {
   /** The label of the focused field. */
   focus: string
   lastSale: string
-  /** Whether the card that says who has a seat is open. */
-  hasSeatCard: boolean
+  /** Whether the arrow keys are moving over the seats, or the card that says who has a seat is open. */
+  isAtSeat: boolean
   /** Notices and alerts that explain why an action was refused or what went wrong. */
   alerts: string[]
   /** Whether the total includes a discount, a fee or a tax on top of the tickets' prices. */
@@ -110,7 +110,9 @@ export async function glanceAt(page: Page): Promise<Glance> {
         .map(field => ({ label: labelOf(field), value: isReplaced(field) ? '' : field.value })),
       focus: focused?.matches('input, textarea') ? labelOf(focused) : '',
       lastSale: textOf(all('[role=status][aria-label="Last sale"]')[0]),
-      hasSeatCard: all('section[aria-label*="seat "]').length > 0,
+      isAtSeat:
+        all('section[aria-label*="seat "]').length > 0 ||
+        all('p[role=status]').some(line => textOf(line).includes('selects or releases the seat')),
       alerts: [...all('[role=alert]'), ...all('form[aria-label*=approval]')].map(textOf).filter(Boolean),
       hasExtras: all('section[aria-label="Payment"] dl').length > 0,
       left: Number.isNaN(left) ? undefined : left,

@@ -53,8 +53,8 @@ export function promised(desk: CounterState, { does }: MonkeyInput, seen: Glance
   const { key } = does
   if (key === 'Control+k') return { ...desk, field: { label: palette, value: '' } }
   if (!seen.isSelling) return undefined
-  // A seat's card takes these two keys for itself.
-  if (seen.hasSeatCard && ['Enter', 'Escape'].includes(key)) return undefined
+  // These two keys then apply to the seat.
+  if (seen.isAtSeat && ['Enter', 'Escape'].includes(key)) return undefined
   if (desk.card !== 'none') return atCard(desk, key)
   if (desk.field) return inField(desk, key)
   if (/^F[1-8]$/.test(key)) return priceKey(desk, key, priceOf(seen.promises, key))

@@ -30,6 +30,8 @@ async function cutPower(till: TillDriver): Promise<void> {
 async function sellOne(page: Page): Promise<string> {
   const counter = new CounterPage(page)
   await open(page, 'Counter')
+  // On some weekdays this event is too far down the list to be rendered.
+  await counter.search('Céilí')
   await counter.openEvent('The Big Céilí')
   await page.keyboard.press('F1')
   await page.keyboard.press('Enter')

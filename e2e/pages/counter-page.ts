@@ -13,12 +13,6 @@ export async function openCounter(
   return new CounterPage(page)
 }
 
-/** Runs in the page. At the end of the list it starts again from the top. */
-function scrollOnePage(list: Element): void {
-  const isAtEnd = list.scrollTop + list.clientHeight >= list.scrollHeight - 1
-  list.scrollTop = isAtEnd ? 0 : list.scrollTop + list.clientHeight
-}
-
 export class CounterPage {
   readonly basket: Locator
   readonly tender: Locator
@@ -38,13 +32,7 @@ export class CounterPage {
     return this.page.getByRole('option', { name: new RegExp(`, ${name},`) }).first()
   }
 
-  /** The list renders only the rows in view, and the demo's order of events depends on the weekday, so this scrolls. */
   async openEvent(name: string): Promise<void> {
-    const scroller = this.page.getByRole('listbox', { name: 'Events', exact: true }).locator('..')
-    await expect(async () => {
-      if ((await this.eventRow(name).count()) === 0) await scroller.evaluate(scrollOnePage)
-      await expect(this.eventRow(name)).toBeAttached({ timeout: 1_000 })
-    }).toPass({ timeout: 30_000 })
     await this.eventRow(name).click()
     await expect(this.page.getByRole('heading', { level: 1, name })).toBeVisible()
   }

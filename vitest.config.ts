@@ -20,6 +20,16 @@ const engine = [
   'services/selling/{places,time}/*',
   'tools/order-model',
 ].map(name => `electron/${name}.etcd.test.ts`)
+/** The unit tests that take ten seconds or more per file. They belong to `npm run test:long`. */
+const slowUnits = [
+  'electron/cluster/data-folder/data-folder.test.ts',
+  'electron/hosts/cli/run.test.ts',
+  'electron/services/demo/venue/demo.test.ts',
+  'electron/services/orders/write-order.test.ts',
+  'electron/services/paper/{drawing/paper,printer/printer}.test.ts',
+  'resources/start/{start,boundaries}.test.mjs',
+  'shared/imports/file/unknown-headings.test.ts',
+]
 const named = (suffix: string) => `{shared,electron,renderer,resources,e2e}/**/*.${suffix}.test.ts`
 /** Operations that normally take milliseconds can take seconds on a busy machine. */
 const expect = { poll: { timeout: 15_000 } }
@@ -35,6 +45,19 @@ class SlowestFirst extends BaseSequencer {
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }
+
+const withNodeOnly = (name: string, include: string[], exclude: string[] = []) => ({
+  test: {
+    name,
+    include,
+    exclude: [...exclude, '**/node_modules/**'],
+    // Starting a process for each small file would take longer than the tests themselves.
+    isolate: false,
+    setupFiles: seeded,
+    expect,
+    testTimeout: 30_000,
+  },
+})
 
 /** A project whose workers each have one real etcd node (electron/tools/testing/worker-cluster.ts). */
 const withEtcd = (name: string, groupOrder: number, include = [named(name)], exclude: string[] = []) => ({
@@ -63,24 +86,18 @@ export default defineConfig({
     // Each run would otherwise compile the whole application again.
     experimental: { fsModuleCache: true },
     projects: [
-      // `npm test` runs these three projects. `unit` needs only Node.
-      {
-        test: {
-          name: 'unit',
-          include: ['{shared,electron,renderer,resources,e2e}/**/*.test.{ts,tsx,mjs}'],
-          exclude: [named('{alone,etcd,long,built,wine,soak}'), '**/node_modules/**'],
-          // Starting a process for each small file would take longer than the tests themselves.
-          isolate: false,
-          setupFiles: seeded,
-          expect,
-          testTimeout: 30_000,
-        },
-      },
+      // `npm test` runs these three projects.
+      withNodeOnly(
+        'unit',
+        ['{shared,electron,renderer,resources,e2e}/**/*.test.{ts,tsx,mjs}'],
+        [named('{alone,etcd,long,built,wine,soak}'), ...slowUnits],
+      ),
       // For files that need a fresh process.
       { test: { name: 'alone', include: [named('alone')], setupFiles: seeded, testTimeout: 30_000 } },
       withEtcd('engine', 1, engine),
 
-      // `npm run test:long` runs these five projects.
+      // `npm run test:long` runs these six projects.
+      withNodeOnly('slow', slowUnits),
       withEtcd('etcd', 1, [named('etcd')], engine),
       // Tests that involve several nodes, killed processes, sweeps or mail servers.
       withEtcd('long', 2),

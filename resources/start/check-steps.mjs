@@ -12,18 +12,21 @@ export function vitestStep(name, projects, more = []) {
   return { name, args: [program('vitest/vitest.mjs'), 'run', ...chosen, ...reporters, ...more], report }
 }
 
-export const unitTests = vitestStep(
-  'unit tests',
-  ['unit', 'alone'],
-  [`--maxWorkers=${availableParallelism()}`],
-)
+const onAllCores = [`--maxWorkers=${availableParallelism()}`]
 
-/** The native compiler takes a sixth of the time. `typescript` is installed for the tools that need its API. */
-export const typeCheck = { name: 'types', args: [program('typescript-native/bin/tsc'), '--build'] }
+export const unitTests = vitestStep('unit tests', ['unit', 'alone', 'slow'], onAllCores)
+export const quickUnitTests = vitestStep('unit tests', ['unit', 'alone'], onAllCores)
+export const slowUnitTests = vitestStep('slow unit tests', ['slow'], onAllCores)
 
-/** @type {import('./steps.mjs').Step[]} */
-export const linters = [
-  { name: 'format and lint', args: [program('@biomejs/biome/bin/biome'), 'ci', '--colors=off'] },
-  { name: 'import boundaries', args: [inProject('resources/start/boundaries.mjs')] },
+/**
+ * The static checks, slowest first.
+ *
+ * @type {import('./steps.mjs').Step[]}
+ */
+export const sourceChecks = [
+  // The native compiler takes a sixth of the time. `typescript` is installed for the tools that need its API.
+  { name: 'types', args: [program('typescript-native/bin/tsc'), '--build'] },
   { name: 'dead code', args: [program('knip/bin/knip.js'), '--no-progress'] },
+  { name: 'import boundaries', args: [inProject('resources/start/boundaries.mjs')] },
+  { name: 'format and lint', args: [program('@biomejs/biome/bin/biome'), 'ci', '--colors=off'] },
 ]

@@ -1,11 +1,11 @@
-import { linters, typeCheck, unitTests } from './check-steps.mjs'
+import { sourceChecks, unitTests } from './check-steps.mjs'
 import { ensurePackages } from './install.mjs'
 import { runScript } from './project.mjs'
 import { describe, runSideBySide, total } from './steps.mjs'
 
 await runScript(async () => {
   await ensurePackages()
-  const outcomes = await runSideBySide([unitTests, typeCheck, ...linters], outcome =>
+  const outcomes = await runSideBySide([unitTests, ...sourceChecks], outcome =>
     console.log(describe(outcome)),
   )
   const { failed } = total(outcomes)

@@ -1,7 +1,7 @@
 /** Defines the tiers behind `npm test`, `npm run test:long` and `npm run soak`. See docs/internals/testing.md. */
 
 import { foldersOf } from './capabilities.mjs'
-import { linters, typeCheck, unitTests, vitestStep } from './check-steps.mjs'
+import { quickUnitTests, slowUnitTests, sourceChecks, unitTests, vitestStep } from './check-steps.mjs'
 import { inProject } from './project.mjs'
 import { playwrightReport } from './steps.mjs'
 
@@ -17,13 +17,11 @@ import { playwrightReport } from './steps.mjs'
 
 const alone = step => [[step]]
 
-const engineTests = vitestStep('the engine with etcd', ['engine'])
-
-// The type check uses the time in which the tests wait.
-const quickStage = [[unitTests, engineTests], [typeCheck]]
+const quickStage = [[quickUnitTests], [vitestStep('the engine with etcd', ['engine'])]]
 
 const longStages = [
-  linters.map(step => [step]),
+  // The static checks mostly use one processor, and the tests often wait, so they run side by side.
+  [[slowUnitTests], sourceChecks],
   alone(vitestStep('the other tests with one node', ['etcd'])),
   alone(vitestStep('long tests with etcd', ['long'])),
   alone(vitestStep('sales under faults', ['chaos'])),

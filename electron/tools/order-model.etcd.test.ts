@@ -450,6 +450,8 @@ async function openModel(connection: Connection, isOnNode: boolean, hasStripe: b
       expect(admitted.has(`${ticket} ${today()}`), 'admitted twice').toBe(false)
       admitted.add(`${ticket} ${startOf(eventId)}`).add(`${ticket} ${today()}`)
     }
+    // On a busy machine, the door decides without waiting for the cluster.
+    await door.handedIn()
   }
 
   const startOf = (eventId: string) => terminal.replica.state.inventories.get(eventId)?.event?.value.start
@@ -561,7 +563,6 @@ async function openModel(connection: Connection, isOnNode: boolean, hasStripe: b
       return true
     },
     async [Symbol.asyncDispose]() {
-      await door?.handedIn()
       await door?.own.close()
       await terminal[Symbol.asyncDispose]()
       await stripe?.[Symbol.asyncDispose]()

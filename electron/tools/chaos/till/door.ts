@@ -18,9 +18,9 @@ export async function openChaosDoor(terminal: TestTerminal) {
   link.handingIn.begin()
   return {
     ...door,
+    /** Runs the upload itself, because the timers of the model test's clock never fire. */
     async handedIn(): Promise<void> {
-      link.wake()
-      while (door.own.that('waiting').length > 0) await pause(50)
+      while (door.own.that('waiting').length > 0) await Promise.all([link.handingIn.look(), pause(50)])
     },
   }
 }

@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { ClusterFailure } from '../../cluster/etcd/model'
-import { writesIn } from '../../cluster/etcd/txn'
+import { remove, writesIn } from '../../cluster/etcd/txn'
+import { keyspace } from '../../data/keyspace'
 import { systemClock } from '../../platform/clock'
 import type { TestCluster } from '../../tools/testing/cluster'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
@@ -21,6 +22,8 @@ let till: TestTerminal
  */
 let line: 'whole' | 'answers-lost' | 'delayed' | 'down' | 'full' | 'filling'
 let aheadMs: number
+/** A key that is deleted just before the till's next write, as if a backup had been restored. */
+let lostKey: string | undefined
 
 beforeAll(async () => {
   cluster = await workerCluster()
@@ -31,6 +34,7 @@ beforeEach(async () => {
   await openSmallVenue(cluster.connection(namespace))
   line = 'whole'
   aheadMs = 0
+  lostKey = undefined
   const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + aheadMs }
   till = await startTerminal({ connection: behindTheLine }, { namespace, clock })
 })
@@ -45,6 +49,8 @@ const behindTheLine: TestCluster['connection'] = (...wanted) => {
     get: (...call) => (line === 'down' ? notTaken() : connection.get(...call)),
     async txn(...call) {
       if (line === 'down') return notTaken()
+      if (lostKey && writesIn(call[0].success).length > 0)
+        await connection.txn({ compare: [], success: [remove(lostKey)] })
       if (line === 'whole' || writesIn(call[0].success).length === 0) return connection.txn(...call)
       if (line === 'answers-lost' || line === 'filling') await connection.txn(...call)
       if (line === 'full' || line === 'filling')
@@ -82,6 +88,14 @@ it('does not report a step as failed when a retry cannot connect and an earlier 
   await expect(till.selling.void(till.seller, step)).rejects.toMatchObject({ kind: 'outcome-unknown' })
   line = 'whole'
   expect((await till.selling.settleStep(step))?.status).toBe('void')
+})
+
+it('refuses a step whose order a restore removes after it was read', async () => {
+  const sale = await held(0)
+  await till.selling.commit(till.seller, sale)
+  lostKey = keyspace.order.key(sale.orderId)
+  const step = { orderId: sale.orderId, operationId: newId() }
+  await expect(till.selling.void(till.seller, step)).rejects.toMatchObject({ code: 'NOT_FOUND' })
 })
 
 it('reports a request that was never sent as not done', async () => {

@@ -154,7 +154,8 @@ async function once(
       }
       const [orderKv, sequencesKv, ...others] = readBack(result.results)
       const now = orderKv && keyspace.order.edit(orderKv)
-      if (!orderKv || !now || now.status === 'abandoned') throw new Error(`order ${orderId} is gone`)
+      // A restore can remove the order until its till has recovered it.
+      if (!orderKv || !now || now.status === 'abandoned') return deny(notFound(orderId))
       if (isDone(now, operationId)) {
         await noteEnd(options, step, now)
         return now
@@ -256,10 +257,11 @@ async function begin(
 async function stored({ connection }: OrderChangerOptions, orderId: string): Promise<LoadedOrder> {
   const kv = await connection.get(orderKey(orderId))
   const order = kv && keyspace.order.edit(kv)
-  if (!kv || !order || order.status === 'abandoned')
-    throw new Refusal('NOT_FOUND', { what: 'order', id: orderId })
+  if (!kv || !order || order.status === 'abandoned') throw notFound(orderId)
   return { kv, order }
 }
+
+const notFound = (orderId: string) => new Refusal('NOT_FOUND', { what: 'order', id: orderId })
 
 /** Whether a key has changed since it was read. */
 const isMoved = ({ modRevision }: Other, now: KeyValue | undefined) => (now?.modRevision ?? 0) !== modRevision

@@ -136,8 +136,10 @@ test(
     await page.route(
       url => url.pathname === '/',
       async route => {
-        const response = isNewer && (await route.fetch().catch(() => undefined))
-        if (!response) return route.continue()
+        if (!isNewer) return route.continue()
+        const response = await route.fetch().catch(() => undefined)
+        // Continuing could reach a till that has started in the meantime.
+        if (!response) return route.abort()
         isNewer = false
         await route.fulfill({ response, body: (await response.text()).replaceAll('first-', 'newer-') })
       },

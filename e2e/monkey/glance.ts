@@ -79,7 +79,11 @@ export async function glanceAt(page: Page): Promise<Glance> {
     const isReplaced = (field: HTMLInputElement) =>
       field === focused && field.selectionStart === 0 && field.selectionEnd === field.value.length
     const head = textOf(document.querySelector('h1')?.closest('header'))
-    const count = all('p[role=status]').map(line => /^([\d.]+) × F1/.exec(textOf(line))?.[1])
+    // A notice can replace the line that shows the typed quantity, but the price keys show it too.
+    const count = [
+      ...all('p[role=status]').map(line => /^([\d.]+) × F1/.exec(textOf(line))?.[1]),
+      ...keys.map(button => /(\d+) ×$/.exec(textOf(button))?.[1]),
+    ]
     // The cluster's count includes access seats, so add them.
     const unclaimedIn = (text: string) => {
       const [, left, access = 0] = /(\d+) left(?: \+ (\d+) access)?/.exec(text.replaceAll(',', '')) ?? []

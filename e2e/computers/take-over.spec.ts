@@ -86,9 +86,8 @@ test(
       await open(office, 'Cluster')
       await open(office, 'Health')
       await expect(story(office)).toContainText(
-        /is reachable again.*The node on T.* was stopped for a drill.*was added/,
+        /is reachable again.*The node on T.* was stopped for a drill.*is now the standby/,
       )
-      await expect(story(office)).toContainText('is now the standby')
       await expect(story(office)).not.toContainText(/Sales stopped|node-\d is unreachable/)
       await open(office, 'Counter')
     })

@@ -135,3 +135,17 @@ it('counts a changed payment in the previous system on the day of the later file
   await staff.orders.collect({ ...stepOn(await orderWith('G2')), payments: cash(40_00) })
   await agreesWithReportCheck()
 }, 120_000)
+
+it('rounds the tax of a refund from an imported order so that the tax on the remaining tickets is right', async () => {
+  await setTax(700)
+  await venue.imported('old.csv', [
+    'Order,Barcode,Event,Row,Seat,Price,Order date',
+    ...[16, 40, 20].map((price, n) => `R1,RT${n},play,1,${n + 1},${price},${soldOn}`),
+  ])
+  const places = [{ eventId: 'play', areaId: 'stalls', slot: 0 }]
+  const refund = { places, amountMinor: 16_00, to: { method: 'cash' } } as const
+  await venue.foyer.staff.orders.refund({ ...stepOn(await orderWith('R1')), ...refund })
+  // €76 includes €4.97 and €60 includes €3.93, although €16 alone would include €1.05.
+  expect(await read(soldOn, ever, 'tax')).toEqual([[[700, -14_96, -1_04, -16_00, 0]]])
+  await agreesWithReportCheck()
+})

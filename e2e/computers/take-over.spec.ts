@@ -55,6 +55,8 @@ test(
     await office.keyboard.press('Enter')
     await expect(office.getByText('Office', { exact: true })).toBeVisible()
     const code = await inviteOnLoopback(main, office, { keepsData: true })
+    // The first invitation restarts the node, and the list of events ignores everything for this long afterwards.
+    await office.waitForTimeout(5_000)
 
     const copy = await startTill({ nodes: 1 })
     const page = await copy.openWindow()
@@ -86,8 +88,9 @@ test(
       await open(office, 'Cluster')
       await open(office, 'Health')
       await expect(story(office)).toContainText(
-        /is reachable again.*The node on T.* was stopped for a drill.*is now the standby/,
+        /is reachable again.*The node on T.* was stopped for a drill.*was added/,
       )
+      await expect(story(office)).toContainText('is now the standby')
       await expect(story(office)).not.toContainText(/Sales stopped|node-\d is unreachable/)
       await open(office, 'Counter')
     })

@@ -43,7 +43,6 @@ export const includedTax = (grossMinor: number, basisPoints: number): number =>
 export function grossByRate(
   order: Order,
   entries: readonly TicketEntry[],
-  goods = goodsEntries(order),
 ): { rate: number; gross: number }[] {
   const tickets = entries.map(({ line, kept, extras }) => ({
     rate: rateOf(order, line),
@@ -52,7 +51,7 @@ export function grossByRate(
   const fees = entries
     .flatMap(entry => extrasIn(entry, 'fee'))
     .map(fee => ({ rate: fee.tax?.basisPoints ?? 0, gross: fee.amountMinor }))
-  const articles = goods.flatMap(({ rate, pieces, line }) =>
+  const articles = goodsEntries(order).flatMap(({ rate, pieces, line }) =>
     rate === undefined ? [] : { rate, gross: pieces * (line?.priceMinor ?? 0) },
   )
   return [tickets, fees, articles].flatMap(sold =>

@@ -21,7 +21,7 @@ export function withoutGoods(order: Order): Order {
 }
 
 /** Sales or refunds other than tickets. `what` is a merchandise item's name, `gift-cards`, `donations` or `deposits`. */
-export interface GoodsEntry extends Booked {
+interface GoodsEntry extends Booked {
   what: string
   pieces: number
   net: number

@@ -3,7 +3,7 @@ import { visitAll } from '../../platform/visit-all'
 import { bookedHere, extrasIn, takingsOf, wasPaid } from './entries'
 import type { FigureTable } from './figure-table'
 import { grossByRate, includedTax } from './figures'
-import { goodsEntries } from './goods'
+import { goodsEntries, withoutGoods } from './goods'
 import type { CheckedOrder } from './orders'
 
 /** Adds the all-time included tax for each rate, and each added tax with the sales that it was charged or waived on. */
@@ -20,7 +20,7 @@ export function addTaxes(figures: FigureTable, orders: readonly CheckedOrder[]):
     // Tax is rounded on the whole order, so what the previous system booked is subtracted after rounding.
     const bookedBefore = entries.length < all.length ? all.filter(entry => !entries.includes(entry)) : []
     for (const { rate, gross } of grossByRate(order, all)) addIncluded(rate, gross, includedTax(gross, rate))
-    for (const { rate, gross } of grossByRate(order, bookedBefore, []))
+    for (const { rate, gross } of grossByRate(withoutGoods(order), bookedBefore))
       addIncluded(rate, -gross, -includedTax(gross, rate))
     for (const entry of entries)
       for (const share of extrasIn(entry, 'tax')) {

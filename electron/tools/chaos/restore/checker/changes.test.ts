@@ -24,3 +24,13 @@ it.each([
   const fateOf = fatesIn({ after: 'one till away', steps: [stepOf(keys)], endedAt: 0 })
   expect(fateOf(stepOf({ 'order:a': orderWith(['refund', 'cancel']) }))).toBe(fate)
 })
+
+it.each([
+  ['a till has replaced it since the restore', { 'payment-request:a': { requestId: 'newer' } }, 'there'],
+  ['only another order’s link has changed', { 'payment-request:b': { requestId: 'newer' } }, 'gone'],
+  ['the replay wrote another one', { 'payment-request:a': { requestId: 'older' }, 'handed:1': {} }, 'gone'],
+])('a payment link that did not come back, where %s', (_, since, fate) => {
+  const backup = stepOf({ 'payment-request:a': { requestId: 'older' } })
+  const fateOf = fatesIn({ after: 'one till away', steps: [backup, stepOf(since)], endedAt: 0 })
+  expect(fateOf(stepOf({ 'payment-request:a': { requestId: 'late' } }))).toBe(fate)
+})

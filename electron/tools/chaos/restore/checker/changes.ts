@@ -3,7 +3,7 @@ import { operationsOf } from '../../checker/effects'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
-import { isUpkeep, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn, worldAfter } from './reading'
+import { isReplay, isUpkeep, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn, worldAfter } from './reading'
 
 /** `recordless` means that the change was recovered, but its audit record no longer fitted into the till's audit trail. */
 type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'
@@ -28,6 +28,13 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
   const storedAs = (order: RestoredValue) => world.get(`order:${order.orderId}`)?.value
 
   const backup = new Set(steps[0]?.changes.map(textOf))
+  // An order has one payment link at a time, so whatever a till did to it after the restore is newer than a late journal.
+  const changedLinks = new Set(
+    steps
+      .slice(1)
+      .flatMap(step => (isReplay(step) ? [] : step.changes))
+      .flatMap(({ key }) => (isKind('payment-request', key) ? key : [])),
+  )
 
   return step => {
     if (step.changes.some(write => isKind('audit', write.key) && backup.has(textOf(write)))) return 'there'
@@ -40,7 +47,7 @@ export function fatesIn({ steps }: Age): (step: HistoryStep) => ChangeOutcome {
       return orders.every(order => include([storedAs(order), ...lost], order)) ? 'open' : 'gone'
     }
     const lasting = step.changes.filter(({ key, value, leaseId }) => value && !leaseId && !isUpkeep(key))
-    const missing = lasting.filter(write => !isBack(write))
+    const missing = lasting.filter(write => !isBack(write) && !changedLinks.has(write.key))
     const isRecorded = step.changes.some(write => isKind('audit', write.key) && isBack(write))
     // A late drawer step is merged with the number series and with the safe's current shift.
     const isMerged = ({ key }: HistoryWrite) =>

@@ -55,8 +55,6 @@ test(
     await office.keyboard.press('Enter')
     await expect(office.getByText('Office', { exact: true })).toBeVisible()
     const code = await inviteOnLoopback(main, office, { keepsData: true })
-    // The first invitation restarts the node, and the list of events ignores everything for this long afterwards.
-    await office.waitForTimeout(5_000)
 
     const copy = await startTill({ nodes: 1 })
     const page = await copy.openWindow()

@@ -1,34 +1,10 @@
 import { expect, it } from 'vitest'
 import type { Topology, VenueComputer } from '#shared/computers/topology'
+import { topologyOf } from '../../tools/testing/topology'
 import { addsToComputers, ComputerChanges } from './computer-events'
 
-const venue = (
-  computers: Record<string, Partial<VenueComputer>>,
-  rest: Partial<Topology> = {},
-): Topology => ({
-  way: 'copy',
-  isShared: true,
-  canSell: true,
-  mayFail: 0,
-  votes: 1,
-  isChanging: false,
-  asksForVotes: false,
-  computers: Object.entries(computers).map(([name, own]) => ({
-    id: name,
-    name,
-    till: name,
-    isThis: false,
-    role: 'voter',
-    keepsData: true,
-    isOn: true,
-    node: 'follows',
-    reaches: [],
-    ...own,
-  })),
-  ...rest,
-})
 const withCopy = (Foyer: Partial<VenueComputer> = {}) =>
-  venue({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
+  topologyOf({ Office: {}, Foyer: { role: 'copy', ...Foyer } })
 
 /** The samples are one second apart. */
 function story(...looks: Topology[]): string[] {
@@ -39,7 +15,7 @@ function story(...looks: Topology[]): string[] {
 it('reports the life cycle of a standby', () => {
   expect(
     story(
-      venue({ Office: {} }),
+      topologyOf({ Office: {} }),
       withCopy({ name: 'pc-7', till: undefined, role: 'till' }),
       withCopy(),
       withCopy({ node: 'stopped', isInDrill: true }),
@@ -48,7 +24,7 @@ it('reports the life cycle of a standby', () => {
       withCopy({ isOn: false }),
       withCopy(),
       withCopy({ node: 'lost' }),
-      venue({ Office: {} }),
+      topologyOf({ Office: {} }),
     ),
   ).toEqual([
     'computer-joined Foyer',
@@ -63,12 +39,12 @@ it('reports the life cycle of a standby', () => {
 })
 
 it('reports only the final result when voting roles change', () => {
-  const three = venue({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
+  const three = topologyOf({ Office: {}, Foyer: {}, Bar: {} }, { way: 'three' })
   expect(
     story(
       three,
-      venue({ Office: {}, Foyer: { role: 'till' }, Bar: { role: 'till' } }, { isChanging: true }),
-      venue({ Office: {}, Foyer: { role: 'copy' }, Bar: { role: 'till' } }),
+      topologyOf({ Office: {}, Foyer: { role: 'till' }, Bar: { role: 'till' } }, { isChanging: true }),
+      topologyOf({ Office: {}, Foyer: { role: 'copy' }, Bar: { role: 'till' } }),
     ),
   ).toEqual(['now-main Office', 'now-copy Foyer', 'now-till Bar'])
   expect(addsToComputers({ is: 'left', node: 'Bar' }, three)).toBe(false)

@@ -4,6 +4,7 @@ import type { ClusterHealth, ClusterNode, TaskState } from '#shared/cluster/cont
 import { isMakingRoom, pausingIn } from '#shared/cluster/space-left'
 import type { MonitoredNode } from '../../cluster/etcd/health'
 import { mayFail } from '../../cluster/etcd/health/may-fail'
+import type { NodeAgent } from '../../cluster/node-agent'
 import { type ObservableState, toldState } from '../../data/replica'
 import { instantOf } from '../../platform/clock'
 import type { Confirmations } from '../../terminal/confirmations'
@@ -85,20 +86,38 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
   let task: TaskState | undefined
   let restoredAt: string | undefined
   let errorsAt: string | undefined
+  const closed = new AbortController()
+  let following: Promise<void> | undefined
 
-  const eventsUpTo = (picture: ClusterSnapshot): Happened[] => {
+  const note = (event: Happened) => {
+    diary.note(event)
+    log[warnings.includes(event.is) ? 'warn' : 'info'](
+      {
+        'event.action': `cluster-${event.is}`,
+        'service.node.name': event.node,
+        'event.reason': event.finding?.is,
+      },
+      'the cluster changed',
+    )
+  }
+
+  /** The node agent reports every change, so even a drill that is over between two polls is recorded. */
+  async function followComputers(nodeAgent: NodeAgent): Promise<void> {
+    for await (const { house: topology } of statesOf(nodeAgent, closed.signal)) {
+      const isHandingOver = options.home.plannedPauseUntil === Number.POSITIVE_INFINITY
+      const events = isHandingOver ? [] : computerChanges.since(topology, clock.monotonic())
+      for (const event of events) note(event)
+      if (events.length > 0) set(look())
+    }
+  }
+
+  const nodeEventsUpTo = (picture: ClusterSnapshot): Happened[] => {
     const now = clock.monotonic()
     if (now < (options.home.plannedPauseUntil ?? now)) return []
-    const ofNodes = changes.since(
-      { ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' },
-      now,
-    )
     const topology = options.home.nodeAgent?.state().house
-    if (!topology) return ofNodes
-    return [
-      ...computerChanges.since(topology, now),
-      ...ofNodes.filter(event => addsToComputers(event, topology)),
-    ]
+    return changes
+      .since({ ...picture, pausing: pausingIn(task), isLeaving: task?.step?.is === 'leaving' }, now)
+      .filter(event => !topology || addsToComputers(event, topology))
   }
 
   const noteEvents = (picture: ClusterSnapshot) => {
@@ -109,17 +128,9 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     if (errors && errors.at !== errorsAt)
       diary.noteOnce({ is: 'errors-found', at: errors.at, figure: errors.count })
     errorsAt = errors?.at
-    for (const event of eventsUpTo(picture)) {
-      diary.note(event)
-      log[warnings.includes(event.is) ? 'warn' : 'info'](
-        {
-          'event.action': `cluster-${event.is}`,
-          'service.node.name': event.node,
-          'event.reason': event.finding?.is,
-        },
-        'the cluster changed',
-      )
-    }
+    for (const event of nodeEventsUpTo(picture)) note(event)
+    // A computer gets its node agent with its first invitation, so it may not have one at startup.
+    if (options.home.nodeAgent) following ??= followComputers(options.home.nodeAgent)
   }
 
   const look = (): ClusterHealth => {
@@ -177,7 +188,6 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
     void standby.poll()
     set(look())
   })
-  const closed = new AbortController()
   async function follow(recovering: ObservableState<boolean>) {
     for await (const _ of statesOf(recovering, closed.signal)) set(look())
   }
@@ -194,6 +204,7 @@ export function createClusterPanel(options: ClusterPanelOptions): ClusterPanel {
       stopListening()
       standby.close()
       closed.abort()
+      await following
       await diary.close()
     },
   }

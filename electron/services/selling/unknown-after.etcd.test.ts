@@ -35,7 +35,11 @@ beforeEach(async () => {
   line = 'whole'
   aheadMs = 0
   lostKey = undefined
-  const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + aheadMs }
+  const clock = {
+    ...systemClock,
+    now: () => systemClock.now() + aheadMs,
+    monotonic: () => systemClock.monotonic() + aheadMs,
+  }
   till = await startTerminal({ connection: behindTheLine }, { namespace, clock })
 })
 
@@ -89,6 +93,21 @@ it('does not report a step as failed when a retry cannot connect and an earlier 
   line = 'whole'
   expect((await till.selling.settleStep(step))?.status).toBe('void')
 })
+
+it.each(['answers-lost', 'delayed'] as const)(
+  'gives a definite answer to a reservation that is retried after its deadline (%s)',
+  async first => {
+    const { basketId, orderId } = await held(0)
+    const until = new Date(systemClock.now() + 30_000).toISOString()
+    const reserve = () =>
+      till.selling.reserve(till.seller, { basketId, orderId, until, customerName: 'Ines' })
+    line = first
+    await expect(reserve()).rejects.toMatchObject({ kind: 'outcome-unknown' })
+    line = 'whole'
+    if (first === 'delayed') await expect(reserve()).rejects.toMatchObject({ code: 'ORDER_ABANDONED' })
+    else expect((await reserve()).order).toMatchObject({ status: 'reserved', reservedUntil: until })
+  },
+)
 
 it('refuses a step whose order a restore removes after it was read', async () => {
   const sale = await held(0)

@@ -92,6 +92,9 @@ export function createSales(options: SalesOptions): SalesService {
         orderId,
         () =>
           baskets.withBasket(basketId, async basket => {
+            // A retry may come after the deadline, so this is checked only if the order does not exist yet.
+            if (making.status === 'reserved')
+              requireAhead('until' in making ? making.until : making.invoice.dueAt, clock.now())
             const { lines, currency, openedAt: startedAt } = basket.stored
             requirePricesMet(lines)
             const what = { lines, currency, startedAt, buyer, language, collector, making }
@@ -180,14 +183,12 @@ export function createSales(options: SalesOptions): SalesService {
         guest: { customerName: name, guestOf: host, isForCollection: true },
       }),
     beginPayment: (seller, input) => makeOrderOf(seller, input, paying(input.payments)),
-    async reserve(seller, input) {
-      requireAhead(input.until, options.clock.now())
+    reserve(seller, input) {
       const { until, customerName, customerPhone } = input
       return makeOrderOf(seller, input, { status: 'reserved', until, customerName, customerPhone })
     },
     async invoice(seller, input) {
       const { to, dueAt } = input
-      requireAhead(dueAt, options.clock.now())
       // An older till would print the invoice without these parts.
       if ((to.street2 || to.state) && !(await raiseFor(options, seller, formatVersions.entries)))
         throw new Refusal('HOUSE_NOT_RAISED', {})

@@ -240,6 +240,23 @@ describe('the races', () => {
     expect((await shop.order(orderId)).payments).toMatchObject([{ status: 'captured' }])
   })
 
+  it('alerts a manager if a supervisor declares a payment not charged while it is being captured', async () => {
+    const { till, orderId, link } = await linked()
+    const intentId = await shop.pay(link)
+    const answer = shop.stripe.fail(/capture$/, 'hang')
+    const checking = till.payments.check({ orderId })
+    await expect.poll(async () => (await shop.order(orderId)).status).toBe('paying')
+    const paymentId = (await shop.order(orderId)).payments[0]?.paymentId ?? ''
+    const word = { paymentId, outcome: 'not-charged', by: 'supervisor', reason: 'It takes too long' } as const
+    await till.selling.settlePayment(till.seller, { ...step(orderId), ...word })
+    answer()
+    await checking
+    expect([(await shop.order(orderId)).status, intents()]).toEqual(['reserved', ['succeeded']])
+    expect(await shop.stored(keyspace.paymentAlert)).toMatchObject([
+      { kind: 'no-order', intentId, orderId, amountMinor: 80_00 },
+    ])
+  })
+
   it('cancels the second payment if one link is paid twice', async () => {
     const { till, orderId, link } = await linked()
     for (const page of [await shop.stripe.open(link.url), await shop.stripe.open(link.url)]) await page.pay()

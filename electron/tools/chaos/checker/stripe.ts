@@ -32,6 +32,10 @@ interface Money {
   reopens?: { refundId: string }
 }
 
+interface SettledCard {
+  detail?: { lastWord?: { by: string } }
+}
+
 const total = (amounts: readonly number[]) => amounts.reduce((sum, amount) => sum + amount, 0)
 
 /** The payments and the paid refunds of all orders. */
@@ -61,6 +65,14 @@ export function checkStripe(stripe: SeenAtStripe, world: ChaosKeyspace, { wasRes
       ([key, { value }]) => (isKind('lost', key) || isKind('conflict', key)) && !value.settled,
     ),
   )
+  // A supervisor may declare an online payment not charged while another till is capturing it.
+  const overruled = new Set(
+    [...world].flatMap(([key, { value }]) =>
+      isKind('audit', key) && (value as SettledCard).detail?.lastWord?.by === 'supervisor'
+        ? [value.subject]
+        : [],
+    ),
+  )
 
   for (const { id, status, amount, metadata } of stripe.intents) {
     const broken = (rule: string, counts: ChaosViolation['counts'], what: unknown = status) =>
@@ -88,7 +100,9 @@ export function checkStripe(stripe: SeenAtStripe, world: ChaosKeyspace, { wasRes
     } else if (!payment) {
       // A reader's payment may still be waiting for a cashier's word, and that word may be wrong.
       const atReader = recorded.payments.find(({ paymentId }) => paymentId === metadata.payment)
-      const isExcused = (wasRestored || atReader) && (isShown('no-order') || madeMinor === amount)
+      const isExcused =
+        (wasRestored || atReader || overruled.has(`order:${metadata.order}`)) &&
+        (isShown('no-order') || madeMinor === amount)
       if (!isExcused && atReader?.status !== 'pending') broken('payment-without-order', 'lost')
     } else {
       if (payment.amountMinor !== amount) broken('stripe-amount-differs', 'other', payment)

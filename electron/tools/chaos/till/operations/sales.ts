@@ -18,6 +18,7 @@ import {
   totalMinor,
 } from '../window'
 import type { ChaosOperation } from './operation'
+import { stillUnknown } from './steps'
 
 /** Refusals that leave the basket open: the cashier can retry, or take another payment. */
 const laterPerhaps = ['NO_QUORUM', 'STORAGE_FULL', 'VOUCHER_UNUSABLE', 'GIFT_TOO_LOW', 'NO_SHIFT']
@@ -209,7 +210,7 @@ export function noteSale(
 async function settle(window: ChaosWindow, orderId: string, again: () => Promise<void>): Promise<void> {
   const { terminal, recorder } = window
   const told = await recorder.attempt('settle', { does: 'make-order', orderId }, async () => {
-    const receipt = await terminal.selling.settle(orderId)
+    const receipt = await terminal.selling.settle(orderId).catch(stillUnknown)
     if (!receipt) throw new Refusal('ORDER_ABANDONED', { orderId })
     return receipt
   })

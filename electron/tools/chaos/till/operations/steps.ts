@@ -7,6 +7,7 @@ import { ticketIdOf } from '#shared/orders/ticket-id'
 import type { KeyValue } from '../../../../cluster/etcd/model'
 import { keyspace } from '../../../../data/keyspace'
 import { seededRandom } from '../../../../services/demo/venue/random'
+import { unknownAfter } from '../../../../terminal/refusing'
 import { type ChaosSale, type ChaosWindow, remember } from '../window'
 
 export const hasSold = ({ sold }: ChaosWindow) => sold.some(({ lines }) => lines.length > 0)
@@ -88,12 +89,15 @@ export async function change(
     return told.outcome
   }
   const settled = async () => {
-    const order = await terminal.selling.settleStep(step)
+    const order = await terminal.selling.settleStep(step).catch(stillUnknown)
     if (!order) throw new Refusal('ORDER_ABANDONED', { orderId })
     return order
   }
   return tryIt(operation, () => work(step))
 }
+
+/** A query that fails says nothing about the outcome, so a page asks again. */
+export const stillUnknown = (error: unknown): Promise<never> => Promise.reject(unknownAfter(error))
 
 /** Remembers the order's unrefunded tickets, for this window's later operations. */
 export function note(window: ChaosWindow, order: Order): void {

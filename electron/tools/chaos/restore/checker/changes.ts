@@ -3,7 +3,16 @@ import { operationsOf } from '../../checker/effects'
 import { type ChaosKeyspace, type ChaosViolation, isKind } from '../../checker/world'
 import type { HistoryStep, HistoryWrite } from '../../history'
 import type { Age } from '../history'
-import { isReplay, isUpkeep, keysOf, openIn, type RestoredValue, untilRecovered, valuesIn, worldAfter } from './reading'
+import {
+  isReplay,
+  isUpkeep,
+  keysOf,
+  openIn,
+  type RestoredValue,
+  untilRecovered,
+  valuesIn,
+  worldAfter,
+} from './reading'
 
 /** `recordless` means that the change was recovered, but its audit record no longer fitted into the till's audit trail. */
 type ChangeOutcome = 'there' | 'recordless' | 'open' | 'gone'

@@ -131,3 +131,18 @@ it('reports an outage caused by a full store once, with its duration across a re
     { is: 'store-full', at: '2026-11-20T22:01:00.000Z' },
   ])
 })
+
+it('does not report a power cut because a task ended while the till was closing', async () => {
+  const { start, pass, cutPower } = till()
+  const evening = start()
+  await cutPower()
+  const closing = evening.close()
+  evening.note({ is: 'room-made' })
+  await closing
+  await cutPower()
+  pass(5)
+  const morning = start()
+  await morning.close()
+  expect(told(morning)).toContain('22:05 till-started 5 min')
+  expect(told(morning).join()).not.toContain('till-cut-off')
+})

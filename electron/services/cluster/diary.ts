@@ -39,6 +39,7 @@ export class Diary {
   #saved: Promise<void>
   #quotaBytes: number | undefined
   #stop = () => {}
+  #isClosed = false
 
   constructor(options: DiaryOptions) {
     this.#options = options
@@ -124,7 +125,10 @@ export class Diary {
     for (const event of since) this.#add(event)
   }
 
+  /** Nothing is written after the closing record, because the next start would take that for a power cut. */
   #save(isClosed = false): void {
+    if (this.#isClosed) return
+    this.#isClosed = isClosed
     const { diary, clock, log } = this.#options
     this.#saved = this.#saved
       .then(() =>

@@ -103,7 +103,7 @@ export async function runChaosTest(options: ChaosOptions): Promise<ChaosResult> 
   const verdict = check({ steps, forgotten, attempts, finally: finalKeys, pictures })
   const audited = await audit(cluster.endpoints, namespace)
   const inReports = await withTimeLimit(
-    copyViolations(copy, direct, { revision, kept: audited.kept }),
+    copyViolations(copy, direct, audited.kept),
     copyWithinMs,
     'the reports do not catch up',
   ).catch((error: unknown): ChaosViolation[] => [

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Connection } from '../../cluster/etcd/model'
 import { put } from '../../cluster/etcd/txn'
 import { keyspace } from '../../data/keyspace'
@@ -15,13 +16,10 @@ const violation = (rule: string, about: string): ChaosViolation => ({ rule, coun
 export async function copyViolations(
   copy: ReportingCopy,
   connection: Connection,
-  { revision, kept }: { revision: number; kept: Readonly<Record<string, number>> },
+  kept: Readonly<Record<string, number>>,
 ): Promise<ChaosViolation[]> {
-  // A copy advances its revision only for changes that affect reports, so write the event back with the same value.
-  const event = await connection.get(keyspace.event.key(venue.eventId))
-  if (event) await connection.txn({ compare: [], success: [put(event.key, event.value)] })
   await using anew = await keepReportingCopy(connection)
-  const [had, wanted] = [await copy.content(revision), await anew.content(revision)]
+  const { had, wanted } = await inOneState(copy, anew, connection)
   const differing = Object.keys(wanted).flatMap(table => {
     const [own, other] = [textsOf(had[table]), textsOf(wanted[table])]
     const rows = [...own.filter(row => !other.includes(row)), ...other.filter(row => !own.includes(row))]
@@ -45,6 +43,20 @@ export async function copyViolations(
       : [violation('reports-money', `${currency}: sold ${sold}, payments ${payments}, orders ${orders}`)]
   })
   return [...differing, ...money]
+}
+
+/** The tills are still running, so a reservation may expire between two reads. Both are repeated if the first copy changes. */
+async function inOneState(copy: ReportingCopy, anew: ReportingCopy, connection: Connection) {
+  async function latest(of: ReportingCopy) {
+    // A copy advances its revision only for changes that affect reports, so write the event back with the same value.
+    const event = await connection.get(keyspace.event.key(venue.eventId))
+    const marked = event && (await connection.txn({ compare: [], success: [put(event.key, event.value)] }))
+    return of.content(marked?.revision)
+  }
+  for (;;) {
+    const [had, wanted] = [await latest(copy), await latest(anew)]
+    if (isDeepStrictEqual(had, await latest(copy))) return { had, wanted }
+  }
 }
 
 const textsOf = (rows: readonly unknown[] = []) => rows.map(row => JSON.stringify(row))

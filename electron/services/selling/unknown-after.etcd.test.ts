@@ -109,6 +109,17 @@ it.each(['answers-lost', 'delayed'] as const)(
   },
 )
 
+it('returns the existing order when an invoice is retried after its due date', async () => {
+  const { basketId, orderId } = await held(0)
+  const dueAt = new Date(systemClock.now() + 30_000).toISOString()
+  const to = { name: 'A School', street: 'Lane 1', postalCode: '1010', city: 'Town', country: 'AT' }
+  const invoice = () => till.selling.invoice(till.seller, { basketId, orderId, to, dueAt })
+  line = 'answers-lost'
+  await expect(invoice()).rejects.toMatchObject({ kind: 'outcome-unknown' })
+  line = 'whole'
+  expect((await invoice()).order).toMatchObject({ orderId, invoice: { dueAt } })
+})
+
 it('refuses a step whose order a restore removes after it was read', async () => {
   const sale = await held(0)
   await till.selling.commit(till.seller, sale)

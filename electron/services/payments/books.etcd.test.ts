@@ -198,3 +198,21 @@ it('tells the customers of a cancelled performance that their card is refunded, 
     journal: { card: 0, deposits: 0, dueBack: 0 },
   })
 })
+
+it('balances when a cancelled performance’s refund goes to a gift card first, and then back through Stripe', async () => {
+  const till = await fixture.start()
+  const { orderId } = await fixture.sell(till, 0)
+  await till.events.cancel(till.seller, { eventId })
+  await expect.poll(async () => dueBackMinor(await fixture.order(orderId))).toBe(adultMinor)
+  await till.selling.toGiftCard(till.seller, { ...on(orderId), code: newId() })
+  await till.selling.returnCredit(till.seller, { ...on(orderId), amountMinor: adultMinor })
+  await till.payments.refundPerformance(till.seller, { eventId, operationId: newId(), orderIds: [orderId] })
+  await sent(till, 1)
+
+  expect(await books(till)).toMatchObject({
+    takings: 0,
+    stripe: 0,
+    due: 0,
+    journal: { card: 0, deposits: 0, dueBack: 0 },
+  })
+})

@@ -51,12 +51,17 @@ export function queuedRefunds(before: Order, after: Order, from: { terminalId: s
 function paying(by: Seller, order: Order, refundIds: readonly string[], numbers: StepNumbers): StepPlan {
   const due = stripeRefundsOf(order).filter(({ isDue, refundId }) => isDue && refundIds.includes(refundId))
   if (due.length === 0) throw new Refusal('ORDER_IS', { number: order.number, status: order.status })
-  const isPaid = (id: string) => due.some(({ refundId }) => refundId === id)
+  // A step numbers its payments and its refunds separately, so an id alone may match one of each.
+  const isMeant = (id: string) => due.some(({ refundId }) => refundId === id)
   return {
     order: {
       ...order,
-      payments: order.payments.map(one => (isPaid(one.paymentId) ? { ...one, status: 'refunded' } : one)),
-      refunds: order.refunds.map(one => (isPaid(one.refundId) ? asPaid(one, by, numbers) : one)),
+      payments: order.payments.map(one =>
+        one.status === 'refund-due' && isMeant(one.paymentId) ? { ...one, status: 'refunded' } : one,
+      ),
+      refunds: order.refunds.map(one =>
+        one.status === 'due' && isMeant(one.refundId) ? asPaid(one, by, numbers) : one,
+      ),
     },
     action: 'paid-back',
     detail: { amountMinor: amountOf(due), currency: order.currency },

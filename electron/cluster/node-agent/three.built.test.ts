@@ -44,9 +44,17 @@ describe.skipIf(!mayMakeNetworks())(
     /** Cuts the power to all computers after each membership change, until the number of voters reaches `voters`. */
     async function withPowerCuts(voters: number): Promise<void> {
       const members = async () => (await office.generation())?.members
-      while ((await members())?.list.filter(({ votes }) => votes).length !== voters) {
-        const before = (await members())?.edition
-        await until('the members change', async () => (await members())?.edition !== before, 10)
+      for (;;) {
+        // The members may change between two reads, so one read both ends the loop and sets the edition to wait on.
+        const before = await members()
+        if (before?.list.filter(({ votes }) => votes).length === voters) return
+        await until(
+          'the members change',
+          async () => (await members())?.edition !== before?.edition,
+          10,
+        ).catch(async (cause: unknown) => {
+          throw new Error(`The change is stuck at ${JSON.stringify(await office.topology())}`, { cause })
+        })
         for (const one of all()) one.cutPower()
         await Promise.all(all().map(one => one.switchOn()))
       }

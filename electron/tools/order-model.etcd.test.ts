@@ -238,6 +238,12 @@ function pastOf({ facts }: Examined, today: number, isInFull: boolean) {
   )
 }
 
+/** Without entries, the refund of a charge that bought nothing is dated by the order's first `paid-back` step. */
+const isRefundDayUnknown = ({ entries, payments, steps = [] }: Order) =>
+  !entries &&
+  payments.some(({ status }) => status === 'refunded') &&
+  steps.filter(({ action }) => action === 'paid-back').length > 1
+
 /** A sequence's format version, or `upgrade` to go from 5 to 6 halfway through. */
 type Version = 5 | 6 | 'upgrade'
 
@@ -494,9 +500,10 @@ async function openModel(connection: Connection, isOnNode: boolean, hasStripe: b
         before,
         records.flatMap(({ subject, posting }) => (subject === key && posting) || []),
       )
-      expect(pastOf(now, today(), isInFull), 'earlier days').toEqual(
-        before ? pastOf(before, today(), isInFull) : {},
-      )
+      if (!isRefundDayUnknown(stored))
+        expect(pastOf(now, today(), isInFull), 'earlier days').toEqual(
+          before ? pastOf(before, today(), isInFull) : {},
+        )
       if (before) expectTicketsKept(now, before)
       if (before && !isApproved) expectScannedKept(now, before)
     }

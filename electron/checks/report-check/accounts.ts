@@ -164,7 +164,7 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
     if (status === 'captured' && isDeposit) yield* held(day, amountMinor)
     else if (status !== 'captured' || !wasPaid(order)) yield [day, 'dueBack', -amountMinor]
     if (status !== 'refunded') continue
-    const backOn = dayOf(paidBackIn(payment, order.steps ?? []) ?? payment)
+    const backOn = dayOf(paidBackIn(payment, order) ?? payment)
     yield* [...moved(backOn, method, -amountMinor), [backOn, 'dueBack', amountMinor] satisfies AccountPosting]
   }
   for (const { amountMinor, owed, ended } of withdrawnIn(order)) {

@@ -9,7 +9,8 @@ interface MoneyEntry {
 }
 
 /** All of an order's money movements, each assigned to the shift in which it took place. */
-export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEntry[] {
+export function moneyEntries(order: Order): MoneyEntry[] {
+  const { payments, refunds, steps = [] } = order
   // A lost sale's takings appear in a Z report only if the sale was recovered into its shift.
   const [first] = steps
   // Earlier releases did not list the receipts.
@@ -20,7 +21,7 @@ export function moneyEntries({ payments, refunds, steps = [] }: Order): MoneyEnt
   const taken = payments.filter(({ status }) => status !== 'pending' && status !== 'declined')
   return [
     ...taken.filter(isKnown).map(payment => entry(payment.corrected?.[0] ?? payment, payment.amountMinor)),
-    ...taken.flatMap(payment => [...corrections(payment, steps), ...paidBack(payment, steps)]),
+    ...taken.flatMap(payment => [...corrections(payment, steps), ...paidBack(payment, order)]),
     ...refunds
       .filter(refund => refund.status !== 'due' && isKnown(refund))
       .map(refund => undone(entry(refund, refund.amountMinor))),
@@ -44,14 +45,19 @@ function corrections(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[
   })
 }
 
-/** A charge that paid for nothing is refunded by the first `paid-back` step that follows the charge's own step. */
-export function paidBackIn(payment: Payment, steps: readonly OrderStep[]): OrderStep | undefined {
+/**
+ * The step that refunded a charge that paid for nothing. An order without entries does not record it, so the first
+ * `paid-back` step after the charge's own step counts.
+ */
+export function paidBackIn(payment: Payment, { entries, steps = [] }: Order): OrderStep | undefined {
+  const payout = entries?.find(({ refund, to }) => refund === payment.paymentId && to === 'refunded')
+  if (payout) return steps.find(({ operationId }) => operationId === payout.step)
   const asked = steps.findIndex(({ operationId }) => payment.paymentId.startsWith(`${operationId}.`))
   return steps.find(({ action }, n) => n > asked && action === 'paid-back')
 }
 
-function paidBack(payment: Payment, steps: readonly OrderStep[]): MoneyEntry[] {
+function paidBack(payment: Payment, order: Order): MoneyEntry[] {
   if (payment.status !== 'refunded') return []
-  const shift = paidBackIn(payment, steps)?.shift
+  const shift = paidBackIn(payment, order)?.shift
   return [undone(entry({ ...payment, shift }, payment.amountMinor))]
 }

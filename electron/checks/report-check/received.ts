@@ -10,8 +10,7 @@ export function* receivedEntries(order: Order) {
     const hasBought = status === 'captured' && (isDeposit || wasPaid(order))
     yield entry(hasBought ? (payment.methodName ?? method) : 'in-error', amountMinor, payment)
     yield entry('rounding', roundingMinor, payment)
-    if (status === 'refunded')
-      yield entry('in-error', -amountMinor, paidBackIn(payment, order.steps ?? []) ?? payment)
+    if (status === 'refunded') yield entry('in-error', -amountMinor, paidBackIn(payment, order) ?? payment)
   }
   for (const refund of order.refunds.filter(({ status }) => status !== 'due')) {
     yield entry(refund.methodName ?? refund.method, -refund.amountMinor, refund)

@@ -1,10 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { newId } from '#shared/base/ids'
 import type { CardDesk } from '#shared/cards/contract'
+import { checkFigures } from '../../checks/report-check'
 import { put } from '../../cluster/etcd/txn'
-import { keyspace, prefixEnd } from '../../data/keyspace'
+import { formatVersions, keyspace, prefixEnd } from '../../data/keyspace'
 import { startApp } from '../../tools/testing/app'
 import { closeWith, openShift } from '../../tools/testing/drawer-venue'
 import {
@@ -12,8 +13,10 @@ import {
   type FakeCardTerminal,
   startFakeCardTerminal,
 } from '../../tools/testing/fake-card-terminal'
+import { quietLog } from '../../tools/testing/log'
 import { admin, type PrintingTill, seatMinor, startPrintingTill } from '../../tools/testing/printing-till'
-import { newSale, seats } from '../../tools/testing/terminal'
+import { cash, newSale, seats } from '../../tools/testing/terminal'
+import { smallVenue } from '../../tools/testing/venue'
 import { workerCluster } from '../../tools/testing/worker-cluster'
 
 let till: PrintingTill
@@ -169,6 +172,38 @@ it('keeps a refund due if the terminal did not make it, until the cashier marks 
   await till.page.cardTerminal.givenByHand({ taskId: owed[0]?.taskId ?? '' })
   await deskThat(desk => desk.owed.length === 0)
   expect(device.books.made()).toEqual([payment])
+})
+
+it('refunds a mistaken charge in the right step and shift, although another refund was paid before it', async () => {
+  const { cancelling, cardTerminal, events, orders, selling } = till.page
+  const connection = (await workerCluster()).connection(till.namespace)
+  const { level } = keyspace.config
+  await connection.txn({
+    compare: [],
+    success: [put(level.key(), level.encode({ level: formatVersions.entries }))],
+  })
+  const first = await openShift(till.page, 1, 0)
+  const sale = newSale()
+  const step = () => ({ orderId: sale.orderId, operationId: newId() })
+  await selling.hold({ ...sale, wanted: seats(0) })
+  await selling.reserve({ ...sale, until: '2999-01-01T00:00:00Z', customerName: 'Okafor' })
+  const { payments } = await orders.collect({
+    ...step(),
+    payments: [{ method: 'card', amountMinor: seatMinor }],
+  })
+  const card = { orderId: sale.orderId, paymentId: payments[0]?.paymentId ?? '' }
+  await cardTerminal.charge(card)
+  await say(card, 'refund-due')
+  await orders.collect({ ...step(), payments: cash(seatMinor) })
+  await events.cancel({ eventId: smallVenue.eventId })
+  await vi.waitFor(() => cancelling.toGiftCard({ ...step(), code: 'CREDIT-1' }), 15_000)
+  await closeWith(till.page, first, seatMinor)
+
+  const second = await openShift(till.page, 1, 0)
+  await orders.paidBack(step())
+  await closeWith(till.page, second, 0)
+  expect((await checkFigures(connection, quietLog)).differences).toEqual([])
+  expect((await deskThat(desk => desk.owed.length > 0)).owed).toMatchObject([{ amountMinor: seatMinor }])
 })
 
 it('keeps receipts that failed to print', async () => {

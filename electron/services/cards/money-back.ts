@@ -1,5 +1,6 @@
 import type { CardDesk, OwedToCard } from '#shared/cards/contract'
 import { isAction } from '#shared/contract/actions'
+import { payoutEntry } from '#shared/orders/flows'
 import type { Order, Payment } from '#shared/orders/order'
 import { cardOf } from './day'
 import { type CardJournalEntry, isDone, isOwed } from './journal'
@@ -31,8 +32,10 @@ export function moneyBackOf(order: Order, operationId: string): CardRefundTask[]
       // A refund that was due is paid by a later step, and has that step's timestamp.
       (refund.dueSince ? refund.at === own?.at : refund.operationId === operationId),
   )
-  // A payment does not record which step refunded it, so the step is known only for the order's first refund.
-  const payments = own && paysBack.length === 1 ? order.payments : []
+  // Without entries, the step that refunded a payment is known only for the order's first refund.
+  const payments = order.payments.filter(({ paymentId }) =>
+    order.entries ? payoutEntry(order, paymentId)?.step === operationId : own && paysBack.length === 1,
+  )
   return [
     ...refunds.map(({ refundId, amountMinor }) => ({ taskId: `${refundId}.refund`, amountMinor })),
     ...payments

@@ -589,18 +589,12 @@ interface Sequence {
 function holdingsOf(stored: Order) {
   const order = withEntries(stored)
   const kept = keptLines(order)
-  const lines = order.lines.toSorted((a, b) => (ticketIdOf(a) < ticketIdOf(b) ? -1 : 1))
-  // An added ticket's id comes from its seat, so two runs may sort it differently among tickets of the same price.
-  const { entries = [] } = order
-  const paymentsBefore = (ticketId: string) =>
-    entries
-      .slice(
-        0,
-        entries.findIndex(({ ticket }) => ticket === ticketId),
-      )
-      .filter(({ from }) => from === 'payer').length
+  // An added ticket's id comes from its seat, so the two runs' tickets are matched by the order in which they were sold.
+  const sold = [...new Set(order.entries?.flatMap(({ ticket }) => ticket ?? []))]
+  const rankOf = (line: Order['lines'][number]) => sold.indexOf(ticketIdOf(line))
+  const lines = order.lines.toSorted((a, b) => rankOf(a) - rankOf(b))
   return [
-    lines.map(line => paymentsBefore(ticketIdOf(line))),
+    lines.map(rankOf),
     order.status,
     order.totalMinor,
     order.payments.map(one => [one.method, one.amountMinor, one.status]),

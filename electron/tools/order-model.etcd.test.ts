@@ -589,12 +589,14 @@ interface Sequence {
 function holdingsOf(stored: Order) {
   const order = withEntries(stored)
   const kept = keptLines(order)
-  // An added ticket's id comes from its seat, so the two runs' tickets are matched by the order in which they were sold.
-  const sold = [...new Set(order.entries?.flatMap(({ ticket }) => ticket ?? []))]
-  const rankOf = (line: Order['lines'][number]) => sold.indexOf(ticketIdOf(line))
-  const lines = order.lines.toSorted((a, b) => rankOf(a) - rankOf(b))
+  const lines = order.lines.toSorted((a, b) => (ticketIdOf(a) < ticketIdOf(b) ? -1 : 1))
+  // An added ticket's id comes from its seat, so two runs may sort it differently among tickets of the same price.
+  // The tickets that exchanges added are therefore also matched by the order in which they were added.
+  const { entries = [], exchanges = [] } = order
+  const sales = entries.filter((entry, n) => entries.findIndex(({ ticket }) => ticket === entry.ticket) === n)
+  const added = sales.filter(({ step, ticket }) => ticket && exchanges.some(one => one.operationId === step))
   return [
-    lines.map(rankOf),
+    lines.map(line => added.findIndex(({ ticket }) => ticket === ticketIdOf(line))),
     order.status,
     order.totalMinor,
     order.payments.map(one => [one.method, one.amountMinor, one.status]),

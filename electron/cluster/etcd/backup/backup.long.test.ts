@@ -249,7 +249,7 @@ describe('restoring', () => {
     }
   })
 
-  it('never reuses a revision between two restores of the same backup', async () => {
+  it('never reuses a revision or a folder between two restores of the same backup within a second', async () => {
     const dataDir = join(folder, 'data')
     const cluster = await startRestartable(() => startLocalCluster({ dataDir, nodes: 1, binary, log }))
     const connection = connect({ endpoints: cluster.endpoints, namespace: 'x/', seed: 'T01', log })
@@ -257,16 +257,18 @@ describe('restoring', () => {
       const { revision } = await write(connection, 'kept')
       const path = join(folder, 'one.db')
       await saveSnapshot(connection, path)
-      const restore = async () => {
-        await prepareReplacement(path, { dataDir, binary, revision, at: new Date(), log })
+      const second = new Date().setMilliseconds(0)
+      const restore = async (ms: number) => {
+        await prepareReplacement(path, { dataDir, binary, revision, at: new Date(second + ms), log })
         await cluster.restart()
         expect(cluster.undone).toBeUndefined()
         return (await connection.range('', '\0')).revision
       }
-      expect(await restore()).toBeGreaterThan(revision)
+      expect(await restore(0)).toBeGreaterThan(revision)
       let last = 0
       for (let n = 0; n < 100; n++) last = (await write(connection, `sold-${n}`)).revision
-      expect(await restore()).toBeGreaterThan(last)
+      expect(await restore(900)).toBeGreaterThan(last)
+      expect(readdirSync(dataDir).filter(name => name.startsWith('etcd-until-'))).toHaveLength(2)
       // The revisions that a till remembers from the first cluster no longer match anything.
       await expect(connection.get('kept', { revision: last })).rejects.toMatchObject({ reason: 'compacted' })
       const kept = await connection.get('kept')

@@ -52,6 +52,12 @@ const untoldPath = (dataDir: string) => join(dataDir, 'restore-untold.json')
 const readyPrefix = 'etcd-restored-'
 const currentPath = (dataDir: string) => join(dataDir, 'etcd')
 
+/** The name must be unused, because a rollback takes an existing folder for the cluster that it has to put back. */
+function unusedAside(dataDir: string, at: Date): string {
+  const name = `etcd-until-${at.toISOString().slice(0, 19).replaceAll(':', '-')}`
+  return existsSync(join(dataDir, name)) ? unusedAside(dataDir, new Date(at.getTime() + 1_000)) : name
+}
+
 /**
  * Builds a replacement cluster from a snapshot. The data folder's current cluster can keep running meanwhile. The
  * replacement takes over the next time this process starts the cluster.
@@ -83,9 +89,7 @@ export async function prepareReplacement(
   // A new token gives the cluster a new identity, so no client mistakes it for the old one.
   const token = randomUUID()
   const ready = `${readyPrefix}${randomUUID()}`
-  const aside = existsSync(currentPath(dataDir))
-    ? `etcd-until-${at.toISOString().slice(0, 19).replaceAll(':', '-')}`
-    : undefined
+  const aside = existsSync(currentPath(dataDir)) ? unusedAside(dataDir, at) : undefined
   const asidePath = aside && join(dataDir, aside)
   try {
     const skip = revisionsToSkip(at, options)

@@ -19,6 +19,7 @@ import { taxesIn } from '#shared/orders/taxes'
 import { doorIdOf, ticketIdOf } from '#shared/orders/ticket-id'
 import { sum } from '#shared/orders/worth'
 import { auditKeyspace } from '../checks/audit/audit-keyspace'
+import { moneyOf as auditedMoneyOf, moneyPosted } from '../checks/audit/reading/sums'
 import { checkCopy } from '../checks/report-check'
 import { allUnder } from '../cluster/etcd/all-under'
 import type { Connection } from '../cluster/etcd/model'
@@ -177,6 +178,10 @@ function expectPosted(now: Examined, before: Examined | undefined, postings: rea
   ])
   const earlier = before ? reported(before).map(([name, minor]) => [name, -minor] as const) : []
   expect(posted, 'the postings against the reports').toEqual(totals([...reported(now), ...earlier]))
+  expect(
+    totals([...(before ? auditedMoneyOf(before.stored) : []), ...moneyPosted(figures)]),
+    'the postings against the order, as the audit reads it',
+  ).toEqual(totals([...auditedMoneyOf(now.stored)]))
 }
 
 function expectAgreement({ order, facts }: Examined, shown: Awaited<ReturnType<typeof shownOrder>>): void {

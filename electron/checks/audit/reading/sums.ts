@@ -95,8 +95,9 @@ export function* moneyPosted(posting: PostingFigures): NamedAmounts {
  */
 export function* moneyOf({ status, payments: every, refunds: all }: Order): NamedAmounts {
   const payments = every.filter(payment => !isElsewhere(payment))
-  // A refund that the customer donated stays in the drawer and in the turnover.
-  const refunds = all.filter(payment => payment.method !== 'donation')
+  // A donated refund stays in the drawer, and counts as turnover even if the order was never sold.
+  const donated = all.filter(refund => refund.method === 'donation')
+  const refunds = all.filter(refund => !donated.includes(refund))
   const taken = payments.filter(payment => payment.status === 'captured' || payment.status === 'refund-due')
   for (const { method, amountMinor, roundingMinor = 0 } of taken) {
     yield [method, amountMinor + roundingMinor]
@@ -112,5 +113,6 @@ export function* moneyOf({ status, payments: every, refunds: all }: Order): Name
   const used = every.filter(
     payment => payment.status === 'captured' && (payment.isDeposit || !isElsewhere(payment)),
   )
-  if (status === 'sold' || status === 'void') yield ['turnover', sumOf(used) - sumOf(refunds)]
+  const wasSold = status === 'sold' || status === 'void'
+  yield ['turnover', wasSold ? sumOf(used) - sumOf(refunds) : sumOf(donated)]
 }

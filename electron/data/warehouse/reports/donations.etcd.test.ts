@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
+import { auditKeyspace } from '../../../checks/audit/audit-keyspace'
 import { checkFigures } from '../../../checks/report-check'
 import { card, on, openBooks, placesOf } from '../../../tools/testing/books-venue'
 import { closeWith, openShift, sellFor, startDrawerVenue } from '../../../tools/testing/drawer-venue'
@@ -67,6 +68,24 @@ it('posts donations to their own account, without tax or fee, and never as ticke
   })
   expect(await venue.owed(0)).toEqual([[0, 0, 0, 0]])
   expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
+})
+
+it('counts the deposit of a cancelled reservation as a donation if the customer donates it', async () => {
+  await using venue = await openBooks()
+  const { page } = venue
+  const until = `${venue.day(1)}T12:00:00.000Z`
+  const { order } = await page.selling.reserve({ ...(await venue.basket(1)), until })
+  await page.orders.deposit({ ...on(order), payments: cash(5_00) })
+  await page.events.cancel({ eventId: smallVenue.eventId })
+  await expect
+    .poll(async () => (await page.orders.get({ orderId: order.orderId })).refunds.at(-1)?.status)
+    .toBe('due')
+  await page.orders.paidBack({ ...on(order), to: { method: 'donation' } })
+
+  expect((await venue.booked(0))[0]).toMatchObject({ cash: 5_00, donations: -5_00 })
+  expect(await venue.owed(0)).toEqual([[0, 0, 0, 0]])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
+  expect((await auditKeyspace(venue.keys)).violations).toEqual([])
 })
 
 it('accepts no donations until all tills support them', async () => {

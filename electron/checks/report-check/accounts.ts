@@ -161,7 +161,9 @@ function* moneyLines(order: Order, dayOf: AccountingDayResolver): Generator<Acco
     if (status === 'pending' || status === 'declined' || (method === 'before' && !isDeposit)) continue
     const day = dayOf(payment)
     yield* moved(day, method, amountMinor, roundingMinor)
-    if (status === 'captured' && isDeposit) yield* held(day, amountMinor)
+    // The first of two card payments can be confirmed on an earlier day than the one that completes the sale.
+    const isAhead = isDeposit || (wasPaid(order) && day < soldOn)
+    if (status === 'captured' && isAhead) yield* held(day, amountMinor)
     else if (status !== 'captured' || !wasPaid(order)) yield [day, 'dueBack', -amountMinor]
     if (status !== 'refunded') continue
     const backOn = dayOf(paidBackIn(payment, order) ?? payment)

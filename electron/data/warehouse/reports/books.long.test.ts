@@ -266,6 +266,30 @@ it('counts a card payment confirmed after the end of day on its shift’s day, a
   ])
 })
 
+it('holds the first of two card payments as a deposit until the second completes the sale on the next day', async () => {
+  await using venue = await openBooks()
+  const { page } = venue
+  const payments = [...card(10_00), ...card(5_00)]
+  const { order } = await page.selling.beginPayment({ ...(await venue.basket(1)), payments })
+  const charge = (n: number) =>
+    page.orders.settlePayment({
+      ...on(order),
+      paymentId: order.payments[n]?.paymentId ?? '',
+      by: 'device',
+      outcome: 'charged',
+    })
+  await charge(0)
+  venue.passDays(1)
+  await drawersWhen(page, ({ today }) => today === venue.days[1])
+  await charge(1)
+
+  expect(await venue.booked(0, 1)).toEqual([
+    { card: 10_00, deposits: -10_00 },
+    { card: 5_00, deposits: 10_00, ticketsOwed: -15_00 },
+  ])
+  expect((await checkFigures(venue.keys, quietLog)).differences).toEqual([])
+})
+
 it('saves the venue’s account names, and rejects an empty name or one that a colleague has changed', async () => {
   await using venue = await startDrawerVenue()
   const { reports } = (await venue.start()).manager

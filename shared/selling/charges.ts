@@ -167,24 +167,36 @@ const sharesIn = (
       })),
   )
 
-/** @param usualFees replaces the fees that the venue charges today */
+/** @param soldFees replaces the fees that the venue charges today */
 function extrasOf(
   line: ChargeableLine,
   venue: Charges,
   sale: SaleTerms & Pick<Order, 'currency'>,
-  usualFees?: FeeExtra[],
+  soldFees?: FeeExtra[],
 ) {
-  if (!isItemised(venue) && !line.charges?.addedTaxes && !usualFees) return undefined
+  if (!isItemised(venue) && !line.charges?.addedTaxes && !soldFees) return undefined
   if (line.priceMinor === 0) return []
-  const fees = (!line.charges && usualFees) || feesOn(line, venue, sale)
+  const fees = soldFees ?? feesOn(line, venue, sale)
   const parts = ['tickets' as const, ...fees.map(({ account }) => account)]
   return [...fees, ...sharesIn(parts, line.charges?.addedTaxes ?? venue.addedTaxes, sale)]
 }
 
-/** The extras of tickets that join an order, for `withLinesInstead`: today's taxes, and the fees that the order was sold with. */
+const hasSameCharges = ({ charges: a }: ChargeableLine, { charges: b }: ChargeableLine) =>
+  a && b
+    ? a.tax?.basisPoints === b.tax?.basisPoints && a.fee?.perTicketMinor === b.fee?.perTicketMinor
+    : a === b
+
+/**
+ * The extras of tickets that join an order, for `withLinesInstead`: today's taxes, and the fees that the order was sold
+ * with. A ticket bears today's fees only if the order has none for the same performance or with the same charges.
+ */
 export function extrasToday(order: Order, venue: Charges) {
-  const usual = order.lines.find(({ extras, charges, priceMinor }) => extras && !charges && priceMinor > 0)
-  return (line: ChargeableLine) => extrasOf(line, venue, order, usual && feesIn(usual))
+  const paid = order.lines.filter(({ extras, priceMinor }) => extras && priceMinor > 0)
+  return (line: ChargeableLine & Pick<TicketLine, 'eventId'>) => {
+    const alike =
+      paid.find(one => one.eventId === line.eventId) ?? paid.find(one => hasSameCharges(one, line))
+    return extrasOf(line, venue, order, alike && feesIn(alike))
+  }
 }
 
 /** Tickets and goods that are sold together. */

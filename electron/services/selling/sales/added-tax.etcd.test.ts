@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { newId } from '#shared/base/ids'
 import { drawerPaper } from '#shared/drawers/paper/index'
+import { productionOf } from '#shared/events/production-of'
 import { catalogues } from '#shared/languages/all'
 import { type AddedTax, addedTaxesIn, taxSharesIn } from '#shared/orders/extras'
 import type { Order } from '#shared/orders/order'
@@ -243,6 +244,26 @@ describe('a venue with added taxes or two fees', () => {
     expect(await venue.booked(0)).toMatchObject([
       { 'fees 500': -2_10, 'fees2 2000': -6_00, 'ticketsOwed 500': -42_00 },
     ])
+  })
+
+  it('keeps an order’s fees in an exchange, even if its production has its own tax rate', async () => {
+    const { page } = venue
+    const levy = fee(2_00, 'Levy')
+    await charge({ secondFee: levy })
+    const none = { tax: null, fee: null }
+    const event = (await allUnder(venue.keys, keyspace.event.key(eventId))).map(keyspace.event.read)[0]
+    await page.settings.setCharges({
+      productionId: event ? productionOf(event) : '',
+      seen: none,
+      wanted: { ...none, tax: { name: 'VAT', basisPoints: 500 } },
+    })
+    await expect.poll(async () => (await page.system.welcome()).charges?.productions).toBeDefined()
+    const order = await sell(1, 20_00, 22_00)
+    expect(order.lines[0]?.charges).toBeDefined()
+
+    await charge({ fee: fee(1_00), secondFee: { ...levy, perTicketMinor: 3_00, isRefunded: true } })
+    expect(await exchange(order, 0, 20_00, 0)).toMatchObject({ totalMinor: 22_00 })
+    expect(await refundOne(order)).toMatchObject({ amountMinor: 20_00 })
   })
 
   it('tells a web shop the fees and the added tax, and takes the hold’s total', async () => {

@@ -65,7 +65,9 @@ export async function recentOrder(
 ): Promise<Order | undefined> {
   if (sold.length === 0) return undefined
   const orders = await ordersFrom(terminal, random.pick(sold).order.orderId, lookedAt)
-  return random.shuffled(orders.filter(isWanted))[0]
+  const wanted = orders.filter(isWanted)
+  // A renewal's id is a hash, so the list can differ between two runs. A single draw keeps their later choices the same.
+  return wanted[random.below(wanted.length)]
 }
 
 /** Performs a step on an order. If the outcome is unknown, the window later retries the step or queries its outcome. */

@@ -222,7 +222,9 @@ it('claims each gift once, and keeps the claim beyond an erasure for as long as 
   expect(await page.donors.giftAid({})).toMatchObject({ ready: [], claims })
 
   const { others } = await page.customerRecords.exportOf({ username })
-  expect(new Set(others.map(({ kind }) => kind))).toEqual(new Set(['declaration', 'gift-aid-claim']))
+  // The notification of the refund may or may not have arrived by now.
+  const kinds = others.map(({ kind }) => kind).filter(kind => kind !== 'inbox')
+  expect(new Set(kinds)).toEqual(new Set(['declaration', 'gift-aid-claim']))
   const { giftAidKeptUntil } = await page.customerRecords.erase({ username, operationId: newId() })
   const lastYear = Number(day.slice(0, 4)) + 7
   expect(giftAidKeptUntil).toBe(`${lastYear}-12-31`)

@@ -38,18 +38,18 @@ export function ticketImportsForEachTest(
     return orders.get({ orderId: rows[0]?.orderId ?? '' })
   }
 
-  async function verdictOn(code: string) {
+  async function verdictOn(code: string, scanId = newId()) {
     const { door } = venue.foyer.staff
     await vi.waitFor(() => door.open({ eventId: 'play', admitsSales: false }), 10_000)
     // Retry, because unlike an API call, a door scan waits only 50 ms for the cluster.
     return vi.waitFor(async () => {
-      const { verdicts } = await door.scan({ scanId: newId(), way: 'in', readings: [code] })
+      const { verdicts } = await door.scan({ scanId, way: 'in', readings: [code] })
       if (code !== 'nonsense')
         expect(verdicts[0]?.doubt ?? verdicts[0]?.result).not.toMatch(/^(unreadable|paid|left|gone)$/)
       return verdicts[0]
     }, 10_000)
   }
-  const scan = async (code: string) => (await verdictOn(code))?.result
+  const scan = async (code: string, scanId?: string) => (await verdictOn(code, scanId))?.result
 
   const agreesWithReportCheck = async () =>
     expect((await checkFigures(venue.foyer.keys, quietLog)).differences).toEqual([])

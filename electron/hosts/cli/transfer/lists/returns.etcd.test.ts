@@ -300,7 +300,7 @@ it('does not count a scan undone by an usher as an admission', async () => {
   )
   await scan('770002')
   const scanId = newId()
-  await door.scan({ scanId, way: 'in', readings: ['770001'] })
+  expect(await scan('770001', scanId)).toBe('admitted')
   await door.takeBack({ scanId })
   await expect
     .poll(async () =>

@@ -4,7 +4,7 @@ import { type FoyerDriver, fitOut } from '../drivers/foyer'
 import { scan } from '../drivers/scanner'
 import { type TillDriver, temporaryDataDir } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { byTouch, journey } from '../hosts'
+import { byTouch, inSoak, journey } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 
 const seated = 'Schubert After Dark'
@@ -168,7 +168,7 @@ test(
 
 test(
   'collecting by code needs no taps, works only once, and leaves no code on the screen',
-  byTouch(),
+  byTouch(inSoak),
   async () => {
     const window = await visit()
     await window.open(standing)
@@ -242,7 +242,7 @@ test(
 
 test(
   'the kiosk warns before discarding a basket, then clears the customer’s session, and updates when the date changes',
-  byTouch(),
+  byTouch(inSoak),
   async () => {
     const window = await visit()
     const { page } = window

@@ -42,7 +42,7 @@ async function openPhone(till: TillDriver) {
 
 test(
   'a phone gets from an event link to a code in two taps, survives a dropped connection, and serves as the ticket',
-  byTouch(),
+  byTouch(inSoak),
   async ({ startTill }) => {
     const { page, staff, close, linkTo } = await openPhone(await startTill({ demo: true, nodes: 1 }))
     const eventId = 'salt-road-2'

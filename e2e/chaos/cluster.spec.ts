@@ -99,49 +99,51 @@ test(
   },
 )
 
-test('an integrity check reports success in plain language, and identifies an inconsistent seat', async ({
-  till,
-}) => {
-  const page = await till.openWindow()
-  await new SignInPage(page).signInAs('admin')
-  await page.getByRole('link', { name: 'Cluster' }).click()
-  await page.getByRole('link', { name: 'Integrity check' }).click()
-  const prove = page.getByRole('button', { name: 'Check now' })
-  await prove.click()
-  await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
-  await expect(page.getByText(/seats are sold or held, with no double bookings/)).toBeVisible()
-  await expect(page.getByText('1 till is in sync with the cluster')).toBeVisible()
+test(
+  'an integrity check reports success in plain language, and identifies an inconsistent seat',
+  inSoak,
+  async ({ till }) => {
+    const page = await till.openWindow()
+    await new SignInPage(page).signInAs('admin')
+    await page.getByRole('link', { name: 'Cluster' }).click()
+    await page.getByRole('link', { name: 'Integrity check' }).click()
+    const prove = page.getByRole('button', { name: 'Check now' })
+    await prove.click()
+    await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText(/seats are sold or held, with no double bookings/)).toBeVisible()
+    await expect(page.getByText('1 till is in sync with the cluster')).toBeVisible()
 
-  const keys = connectTo(till.endpoints)
-  const { kvs } = await keys.range('claim:', 'claim;', { limit: 200 })
-  const sold = kvs.find(({ value }) => value.includes('"state":"sale"'))
-  if (!sold) throw new Error('nothing was sold')
-  const { key, value } = sold
-  await keys.txn({ compare: [], success: [{ op: 'delete', key }] })
-  await prove.click()
-  await expect(page.getByText('1 sold seat is still on sale')).toBeVisible({ timeout: 60_000 })
-  await expectAccessible(page)
-  await keys.txn({ compare: [], success: [{ op: 'put', key, value }] })
-  await page.getByRole('link', { name: key, exact: true }).click()
-  await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
-  await expect(page.getByText('"state": "sale"')).toBeVisible()
+    const keys = connectTo(till.endpoints)
+    const { kvs } = await keys.range('claim:', 'claim;', { limit: 200 })
+    const sold = kvs.find(({ value }) => value.includes('"state":"sale"'))
+    if (!sold) throw new Error('nothing was sold')
+    const { key, value } = sold
+    await keys.txn({ compare: [], success: [{ op: 'delete', key }] })
+    await prove.click()
+    await expect(page.getByText('1 sold seat is still on sale')).toBeVisible({ timeout: 60_000 })
+    await expectAccessible(page)
+    await keys.txn({ compare: [], success: [{ op: 'put', key, value }] })
+    await page.getByRole('link', { name: key, exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1, name: 'Keyspace' })).toBeVisible()
+    await expect(page.getByText('"state": "sale"')).toBeVisible()
 
-  // The top bar and the Health page show the finding until a later check passes.
-  await expect(page.getByRole('button', { name: /^Sales status: \d issues?/ })).toBeVisible()
-  await page.getByRole('link', { name: 'Cluster', exact: true }).click()
-  const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
-  await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
-  await finding.getByRole('link', { name: 'Integrity check' }).click()
-  await prove.click()
-  await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
-  await page.getByRole('link', { name: 'Health' }).click()
-  await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
-  await expect(finding).toBeHidden()
-  keys.close()
-  await page.close()
-})
+    // The top bar and the Health page show the finding until a later check passes.
+    await expect(page.getByRole('button', { name: /^Sales status: \d issues?/ })).toBeVisible()
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+    const finding = page.getByRole('listitem').filter({ hasText: 'The last check found 1 error' })
+    await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
+    await finding.getByRole('link', { name: 'Integrity check' }).click()
+    await prove.click()
+    await expect(page.getByText('No problems found')).toBeVisible({ timeout: 60_000 })
+    await page.getByRole('link', { name: 'Health' }).click()
+    await expect(page.getByText('A check found 1 error in the data')).toBeVisible()
+    await expect(finding).toBeHidden()
+    keys.close()
+    await page.close()
+  },
+)
 
-test('a manager checks whether the doors can open, and sees what to do first', async ({ till }) => {
+test('a manager checks whether the doors can open, and sees what to do first', inSoak, async ({ till }) => {
   const keys = connectTo(till.endpoints)
   await keys.txn({ compare: [], success: [{ op: 'put', key: 'order:half', value: '{"v":1,"half' }] })
   const page = await till.openWindow()

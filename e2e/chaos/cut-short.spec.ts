@@ -91,35 +91,36 @@ test(
   },
 )
 
-test('a cash refund that the cashier has already seen is not reported again after a crash', async ({
-  till,
-  startTill,
-}) => {
-  const folder = await temporaryDataDir()
-  const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
-  const first = await startTill(options)
-  const counter = await openCounter(first, 'manager')
-  const { page } = counter
-  await counter.openEvent('The Big Céilí')
-  for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-  const number = await counter.orderNumber()
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.openOrder(number)
-  await page.keyboard.press('Alt+r')
-  await orders.confirm.click()
-  await expect
-    .poll(() => readFile(join(folder.dataDir, 'journal.ndjson'), 'utf8'))
-    .toMatch(/"t":"step-done".*\n(.*\n)*.*"t":"told"/)
-  await first.kill()
+test(
+  'a cash refund that the cashier has already seen is not reported again after a crash',
+  inSoak,
+  async ({ till, startTill }) => {
+    const folder = await temporaryDataDir()
+    const options = { endpoints: till.endpoints, dataDir: folder.dataDir }
+    const first = await startTill(options)
+    const counter = await openCounter(first, 'manager')
+    const { page } = counter
+    await counter.openEvent('The Big Céilí')
+    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+    const number = await counter.orderNumber()
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.openOrder(number)
+    await page.keyboard.press('Alt+r')
+    await orders.confirm.click()
+    await expect
+      .poll(() => readFile(join(folder.dataDir, 'journal.ndjson'), 'utf8'))
+      .toMatch(/"t":"step-done".*\n(.*\n)*.*"t":"told"/)
+    await first.kill()
 
-  const again = await startTill(options)
-  const next = await openCounter(again)
-  await next.openEvent('The Big Céilí')
-  await expect(next.basket.getByRole('alert', { name: 'Refunded' })).toBeHidden()
-  await again.stop()
-  await folder.remove()
-})
+    const again = await startTill(options)
+    const next = await openCounter(again)
+    await next.openEvent('The Big Céilí')
+    await expect(next.basket.getByRole('alert', { name: 'Refunded' })).toBeHidden()
+    await again.stop()
+    await folder.remove()
+  },
+)
 
 test(
   'an open page reloads and carries on when its till restarts with a newer build',

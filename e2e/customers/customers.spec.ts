@@ -1,7 +1,7 @@
 import { expectAccessible } from '../drivers/accessible'
 import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -100,73 +100,77 @@ test(
   },
 )
 
-test('a customer’s name and address stay in parts, and their invoice starts with the address', async ({
-  counter,
-}) => {
-  const { page } = counter
-  const field = (label: string) => page.getByLabel(label, { exact: true })
-  await page.getByRole('link', { name: 'Customers' }).click()
-  await page.getByLabel('Name, email or phone').fill('St John')
-  await page.keyboard.press('Alt+n')
-  await field('First name').fill('Mary')
-  await page.keyboard.press('Enter')
-  await field('Street and number').fill('12 Quay\nFlat 4')
-  await field('Town').fill('Ludlow')
-  await field('Country').fill('England')
-  await page.keyboard.press('Control+Enter')
-  await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
-  await expect(field('Last name or full name')).toHaveValue('St John')
+test(
+  'a customer’s name and address stay in parts, and their invoice starts with the address',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    const field = (label: string) => page.getByLabel(label, { exact: true })
+    await page.getByRole('link', { name: 'Customers' }).click()
+    await page.getByLabel('Name, email or phone').fill('St John')
+    await page.keyboard.press('Alt+n')
+    await field('First name').fill('Mary')
+    await page.keyboard.press('Enter')
+    await field('Street and number').fill('12 Quay\nFlat 4')
+    await field('Town').fill('Ludlow')
+    await field('Country').fill('England')
+    await page.keyboard.press('Control+Enter')
+    await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
+    await expect(field('Last name or full name')).toHaveValue('St John')
 
-  await page.keyboard.press('Alt+s')
-  await counter.openEvent(event)
-  await page.keyboard.press('F1')
-  await counter.tender.getByRole('button', { name: 'Invoice' }).click()
-  const filled = {
-    'Name or company': 'Mary St John',
-    'Address line 2': 'Flat 4',
-    City: 'Ludlow',
-  }
-  for (const [label, value] of Object.entries(filled)) await expect(field(label)).toHaveValue(value)
-  await expect(page.getByLabel('Country')).toHaveValue('GB')
-})
+    await page.keyboard.press('Alt+s')
+    await counter.openEvent(event)
+    await page.keyboard.press('F1')
+    await counter.tender.getByRole('button', { name: 'Invoice' }).click()
+    const filled = {
+      'Name or company': 'Mary St John',
+      'Address line 2': 'Flat 4',
+      City: 'Ludlow',
+    }
+    for (const [label, value] of Object.entries(filled)) await expect(field(label)).toHaveValue(value)
+    await expect(page.getByLabel('Country')).toHaveValue('GB')
+  },
+)
 
-test('a manager exports a newsletter list, and an opt-out removes a customer from the next export', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  const link = (name: string) => page.getByRole('link', { name, exact: true })
-  const firstRow = page.getByRole('row').getByRole('link').first()
-  const save = page.getByRole('button', { name: 'Export newsletter list' })
-  const file = async () => (await savedFile(page, () => save.click())).bytes.toString().split('\r\n')
-  await link('Customers').click()
-  await page.getByRole('button', { name: 'Lists and mailings' }).click()
-  await page.getByLabel('Minimum spend').fill('100', { timeout: 60_000 })
-  const before = await file()
-  await expect(page).toHaveURL(/leastSpentMinor=10000/)
-  await page.getByRole('combobox', { name: 'Consent' }).selectOption('Contact details for promoters')
-  await expect(page.getByRole('button', { name: 'Export promoter list' })).toBeDisabled()
-  await page.getByRole('combobox', { name: 'Consent' }).selectOption('News by email')
-  expect(await file()).toEqual(before)
+test(
+  'a manager exports a newsletter list, and an opt-out removes a customer from the next export',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    const link = (name: string) => page.getByRole('link', { name, exact: true })
+    const firstRow = page.getByRole('row').getByRole('link').first()
+    const save = page.getByRole('button', { name: 'Export newsletter list' })
+    const file = async () => (await savedFile(page, () => save.click())).bytes.toString().split('\r\n')
+    await link('Customers').click()
+    await page.getByRole('button', { name: 'Lists and mailings' }).click()
+    await page.getByLabel('Minimum spend').fill('100', { timeout: 60_000 })
+    const before = await file()
+    await expect(page).toHaveURL(/leastSpentMinor=10000/)
+    await page.getByRole('combobox', { name: 'Consent' }).selectOption('Contact details for promoters')
+    await expect(page.getByRole('button', { name: 'Export promoter list' })).toBeDisabled()
+    await page.getByRole('combobox', { name: 'Consent' }).selectOption('News by email')
+    expect(await file()).toEqual(before)
 
-  await firstRow.click()
-  const no = page.getByRole('group', { name: 'News by email' }).getByRole('button', { name: 'No' })
-  await no.click()
-  await expect(no).toHaveAttribute('aria-pressed', 'true')
-  await page.goBack()
-  expect(await file()).toEqual(before.toSpliced(1, 1))
-  const optOuts = await savedFile(page, () => page.getByRole('button', { name: 'Export opt-outs' }).click())
-  const [heading, ...addresses] = optOuts.bytes.toString().split('\r\n')
-  expect(heading).toBe('Email Address')
-  expect(addresses).toContain(before[1]?.split(',')[0])
+    await firstRow.click()
+    const no = page.getByRole('group', { name: 'News by email' }).getByRole('button', { name: 'No' })
+    await no.click()
+    await expect(no).toHaveAttribute('aria-pressed', 'true')
+    await page.goBack()
+    expect(await file()).toEqual(before.toSpliced(1, 1))
+    const optOuts = await savedFile(page, () => page.getByRole('button', { name: 'Export opt-outs' }).click())
+    const [heading, ...addresses] = optOuts.bytes.toString().split('\r\n')
+    expect(heading).toBe('Email Address')
+    expect(addresses).toContain(before[1]?.split(',')[0])
 
-  for (const title of ['Best customers', 'Lapsed customers']) {
-    await page.getByRole('combobox', { name: 'Show' }).selectOption(title)
-    await expect(page.getByRole('heading', { name: title })).toBeVisible()
-    await expect(page.getByText(/^As of \d/)).toBeVisible()
-    await expect(firstRow).toBeVisible()
-  }
-  await link('First visits').click()
-  await page.getByRole('link', { name: 'The Heron Who Delivered the Post' }).click()
-  await expect(page.getByRole('combobox', { name: 'Visits' })).toHaveValue('First visit to this production')
-  await expect(save).toBeVisible()
-})
+    for (const title of ['Best customers', 'Lapsed customers']) {
+      await page.getByRole('combobox', { name: 'Show' }).selectOption(title)
+      await expect(page.getByRole('heading', { name: title })).toBeVisible()
+      await expect(page.getByText(/^As of \d/)).toBeVisible()
+      await expect(firstRow).toBeVisible()
+    }
+    await link('First visits').click()
+    await page.getByRole('link', { name: 'The Heron Who Delivered the Post' }).click()
+    await expect(page.getByRole('combobox', { name: 'Visits' })).toHaveValue('First visit to this production')
+    await expect(save).toBeVisible()
+  },
+)

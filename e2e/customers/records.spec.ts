@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 test(
@@ -36,7 +36,7 @@ test(
   },
 )
 
-test('the demo venue loads with one click on an empty cluster', async ({ startTill }) => {
+test('the demo venue loads with one click on an empty cluster', inSoak, async ({ startTill }) => {
   const till = await startTill({ nodes: 1 })
   const page = await till.openWindow()
   await page.getByRole('button', { name: 'Load demo venue' }).click({ timeout: 60_000 })

@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises'
 import { expect, test } from '../fixtures'
-import { inBothHosts } from '../hosts'
+import { inSoak } from '../hosts'
 
 const patiently = { timeout: 150_000 }
 
 test(
   'the demo can be ended from the menu, and the till then offers to set up a venue',
-  inBothHosts({}),
+  inSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1 })
     const page = await till.openWindow()

@@ -83,7 +83,7 @@ test(
 
 test(
   'Cmd+Q and the Dock prompt before quitting, even in the background, but a signal never does',
-  desktop,
+  desktopInSoak,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1, endsWithLastWindow: true })
     const page = await till.openWindow()
@@ -109,16 +109,20 @@ test(
   },
 )
 
-test('a system shutdown does not wait for the prompt to be answered', desktop, async ({ startTill }) => {
-  const page = await (await startTill({ nodes: 1, endsWithLastWindow: true })).openWindow()
-  await expect(page.getByRole('button', { name: 'Restore a backup…' })).toBeVisible()
-  const app = appOf(page)
-  const exit = exitOf(app)
-  await inMain(app, ({ app }) => app.quit())
-  await expect(page.getByRole('button', { name: 'Keep it open' })).toBeVisible()
-  await inMain(app, ({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')))
-  expect(await exit).toBe(0)
-})
+test(
+  'a system shutdown does not wait for the prompt to be answered',
+  desktopInSoak,
+  async ({ startTill }) => {
+    const page = await (await startTill({ nodes: 1, endsWithLastWindow: true })).openWindow()
+    await expect(page.getByRole('button', { name: 'Restore a backup…' })).toBeVisible()
+    const app = appOf(page)
+    const exit = exitOf(app)
+    await inMain(app, ({ app }) => app.quit())
+    await expect(page.getByRole('button', { name: 'Keep it open' })).toBeVisible()
+    await inMain(app, ({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')))
+    expect(await exit).toBe(0)
+  },
+)
 
 test(
   'the kiosk quits when its window closes, and prompts first if other tills depend on it',
@@ -149,7 +153,7 @@ test(
 
 test(
   'closing a window reveals an unsaved customer note and asks for confirmation',
-  desktop,
+  desktopInSoak,
   async ({ counter }) => {
     const { page } = counter
     const dialogs = await systemDialogs(appOf(page))

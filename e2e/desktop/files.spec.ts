@@ -9,7 +9,7 @@ import { appOf, chooseInMenu, systemDialogs } from '../drivers/electron-main'
 import { inMain } from '../drivers/in-main'
 import { savedFile, testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
-import { journey, onlyIn } from '../hosts'
+import { inSoak, journey, onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 
 const reason = 'a browser saves, shows and prints by itself'
@@ -67,7 +67,7 @@ test(
 
 test(
   'a dialog explains every failure to save, print or open a file',
-  onlyIn('desktop', reason),
+  onlyIn('desktop', reason, inSoak),
   async ({ till, startTill }) => {
     const folder = await testFolder('files-')
     // In this locale Chromium cannot create a Greek file name, and there is no printer at this address.

@@ -7,7 +7,7 @@ import { appOf, systemDialogs } from '../drivers/electron-main'
 import { testFolder } from '../drivers/saved-file'
 import type { TillDriver } from '../drivers/till'
 import { expect, test } from '../fixtures'
-import { onlyIn } from '../hosts'
+import { inSoak, onlyIn } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
 const goTo = (page: Page, path: string) => page.evaluate(path => location.assign(`#${path}`), path)
@@ -22,7 +22,7 @@ async function openBackups(till: TillDriver): Promise<Page> {
 
 test(
   'every folder and file setting offers the system picker',
-  onlyIn('desktop', 'a browser cannot name a path'),
+  onlyIn('desktop', 'a browser cannot name a path', inSoak),
   async ({ startTill }) => {
     const page = await openBackups(await startTill({ demo: true, nodes: 1 }))
     const dialogs = await systemDialogs(appOf(page))
@@ -68,7 +68,7 @@ test(
 
 test(
   'a typed path may be quoted, and is rejected unless it is an absolute path for this system',
-  onlyIn('browser', 'the desktop reads a typed path in the same way'),
+  onlyIn('browser', 'the desktop reads a typed path in the same way', inSoak),
   async ({ till, startTill }) => {
     const page = await openBackups(await startTill({ endpoints: till.endpoints }))
     const field = page.getByLabel('Folder', { exact: true })
@@ -92,26 +92,30 @@ test(
   },
 )
 
-test('a USB drive is listed while it is plugged in, and can store a backup', async ({ startTill }) => {
-  test.skip(!mayMount, 'only root can mount a drive')
-  using drive = makeUsbDrive()
-  const page = await openBackups(await startTill({ demo: true, nodes: 1 }))
-  const listed = page.getByRole('radio', { name: drive.path })
-  await page.getByLabel('USB drive path').fill('')
-  await expect(listed).toBeHidden()
-  drive.plugIn()
-  await listed.check()
-  await expect(listed).toHaveAccessibleName(/ \d+(\.\d+)?\sMB free$/)
-  await page.getByRole('button', { name: 'Save to USB drive' }).click()
-  await expect(page.getByText('Eject the USB drive')).toBeVisible({ timeout: 90_000 })
-  expect(readdirSync(drive.path)).toContainEqual(expect.stringMatching(/\.db\.age$/))
-  drive.pullOut()
-  await expect(listed).toBeHidden()
-})
+test(
+  'a USB drive is listed while it is plugged in, and can store a backup',
+  inSoak,
+  async ({ startTill }) => {
+    test.skip(!mayMount, 'only root can mount a drive')
+    using drive = makeUsbDrive()
+    const page = await openBackups(await startTill({ demo: true, nodes: 1 }))
+    const listed = page.getByRole('radio', { name: drive.path })
+    await page.getByLabel('USB drive path').fill('')
+    await expect(listed).toBeHidden()
+    drive.plugIn()
+    await listed.check()
+    await expect(listed).toHaveAccessibleName(/ \d+(\.\d+)?\sMB free$/)
+    await page.getByRole('button', { name: 'Save to USB drive' }).click()
+    await expect(page.getByText('Eject the USB drive')).toBeVisible({ timeout: 90_000 })
+    expect(readdirSync(drive.path)).toContainEqual(expect.stringMatching(/\.db\.age$/))
+    drive.pullOut()
+    await expect(listed).toBeHidden()
+  },
+)
 
 test(
   'a restore waits for the backup folder’s drive to be connected',
-  onlyIn('browser', 'the desktop shows the same page'),
+  onlyIn('browser', 'the desktop shows the same page', inSoak),
   async ({ startTill }) => {
     test.skip(!mayMount, 'only root can mount a drive')
     using drive = makeUsbDrive()

@@ -105,94 +105,98 @@ test(
   },
 )
 
-test('an usher scans, overrides and finds a party by keyboard, and a phone can scan until the door closes', async ({
-  till,
-}) => {
-  const counter = await openCounter(till)
-  const { page } = counter
-  const press = (key: string) => page.keyboard.press(key)
-  await counter.openEvent('Night Freight')
-  const eventId = page.url().split('/').at(-1) ?? ''
-  const [first, second, ...others] = await partiesAt(till, eventId)
-  const [code = '', companion = ''] = first?.codes ?? []
-  await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
-  await expect(page.getByText(/^0 of \d+ arrived/)).toBeVisible()
-  await press('F8')
-  await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
-  await press('Enter')
-  await shows(page, 'Scan a ticket')
+test(
+  'an usher scans, overrides and finds a party by keyboard, and a phone can scan until the door closes',
+  inSoak,
+  async ({ till }) => {
+    const counter = await openCounter(till)
+    const { page } = counter
+    const press = (key: string) => page.keyboard.press(key)
+    await counter.openEvent('Night Freight')
+    const eventId = page.url().split('/').at(-1) ?? ''
+    const [first, second, ...others] = await partiesAt(till, eventId)
+    const [code = '', companion = ''] = first?.codes ?? []
+    await page.evaluate(hash => location.assign(hash), `#/tonight/${eventId}/door`)
+    await expect(page.getByText(/^0 of \d+ arrived/)).toBeVisible()
+    await press('F8')
+    await expect(page.getByRole('button', { name: 'Open the door' })).toBeFocused()
+    await press('Enter')
+    await shows(page, 'Scan a ticket')
 
-  await scan(page, code, { computer: 'german', end: '\r\n' })
-  await shows(page, 'In')
-  await scan(page, code.slice(0, 60))
-  await shows(page, 'Unknown code')
-  await scan(page, code)
-  await expect(lightOf(page)).toContainText(/Already in.*Used at 2\d:\d\d/)
-  await press('F2')
-  await shows(page, 'In')
+    await scan(page, code, { computer: 'german', end: '\r\n' })
+    await shows(page, 'In')
+    await scan(page, code.slice(0, 60))
+    await shows(page, 'Unknown code')
+    await scan(page, code)
+    await expect(lightOf(page)).toContainText(/Already in.*Used at 2\d:\d\d/)
+    await press('F2')
+    await shows(page, 'In')
 
-  await page.keyboard.type(second?.number ?? '')
-  await press('Enter')
-  await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
-  // The next search does not admit anyone.
-  await page.keyboard.type('1F')
-  await expect(page.getByLabel(doorText.find.label)).toHaveValue('1F')
-  await page.getByLabel(doorText.find.label).fill(second?.number ?? '')
-  await press('Enter')
-  await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
-  for (const key of ['9', '9', 'Enter']) await press(key)
-  await expect(page.getByText(`Only ${second?.codes.length} in this party can be let in.`)).toBeVisible()
-  await press('1')
-  await press('Enter')
-  await expect(page.getByText(/^2 of \d+ arrived/)).toBeVisible()
+    await page.keyboard.type(second?.number ?? '')
+    await press('Enter')
+    await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
+    // The next search does not admit anyone.
+    await page.keyboard.type('1F')
+    await expect(page.getByLabel(doorText.find.label)).toHaveValue('1F')
+    await page.getByLabel(doorText.find.label).fill(second?.number ?? '')
+    await press('Enter')
+    await expect(page.getByRole('button', { name: `Let ${second?.codes.length} in` })).toBeFocused()
+    for (const key of ['9', '9', 'Enter']) await press(key)
+    await expect(page.getByText(`Only ${second?.codes.length} in this party can be let in.`)).toBeVisible()
+    await press('1')
+    await press('Enter')
+    await expect(page.getByText(/^2 of \d+ arrived/)).toBeVisible()
 
-  await timeScans(page, others, 'with the cluster')
+    await timeScans(page, others, 'with the cluster')
 
-  await press('F7')
-  await page.getByRole('button', { name: 'Show a code for phones' }).click()
-  await using browser = await launchLightBrowser()
-  const phone = await browser.newPage({ viewport: { width: 390, height: 740 }, locale: 'en-GB' })
-  await phone.goto(await page.getByText('http://127.0.0.1').innerText())
-  await shows(phone, 'Scan a ticket')
-  // A phone that remembers another region reloads itself, and keeps its access.
-  await phone.evaluate(
-    text => localStorage.setItem('ticketcd.region', text),
-    JSON.stringify(usualRegion('US')),
-  )
-  await phone.reload()
-  await expect(phone.locator('html:not([data-paper]) [data-light=ready]')).toBeVisible()
-  await scan(phone, companion)
-  await shows(phone, 'In')
-  await phone.keyboard.press('F6')
-  await expect(phone.getByText(doorText.last.done)).toBeVisible()
-  await scan(phone, companion)
-  await shows(phone, 'In')
-  expect(await phone.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0)
+    await press('F7')
+    await page.getByRole('button', { name: 'Show a code for phones' }).click()
+    await using browser = await launchLightBrowser()
+    const phone = await browser.newPage({ viewport: { width: 390, height: 740 }, locale: 'en-GB' })
+    await phone.goto(await page.getByText('http://127.0.0.1').innerText())
+    await shows(phone, 'Scan a ticket')
+    // A phone that remembers another region reloads itself, and keeps its access.
+    await phone.evaluate(
+      text => localStorage.setItem('ticketcd.region', text),
+      JSON.stringify(usualRegion('US')),
+    )
+    await phone.reload()
+    await expect(phone.locator('html:not([data-paper]) [data-light=ready]')).toBeVisible()
+    await scan(phone, companion)
+    await shows(phone, 'In')
+    await phone.keyboard.press('F6')
+    await expect(phone.getByText(doorText.last.done)).toBeVisible()
+    await scan(phone, companion)
+    await shows(phone, 'In')
+    expect(await phone.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0)
 
-  const unsigned = await till.openWindow()
-  await expect(unsigned.getByRole('button', { name: 'Scan at the door' })).toBeVisible()
-  await unsigned.keyboard.press('F8')
-  await shows(unsigned, 'Scan a ticket')
+    const unsigned = await till.openWindow()
+    await expect(unsigned.getByRole('button', { name: 'Scan at the door' })).toBeVisible()
+    await unsigned.keyboard.press('F8')
+    await shows(unsigned, 'Scan a ticket')
 
-  await page.getByRole('button', { name: 'Close the door' }).click()
-  await shows(phone, 'No connection')
-  await page.goBack()
-  await expect(page.getByRole('row', { name: /Admitted twice.*let in anyway · Nora / })).toBeVisible()
-})
+    await page.getByRole('button', { name: 'Close the door' }).click()
+    await shows(phone, 'No connection')
+    await page.goBack()
+    await expect(page.getByRole('row', { name: /Admitted twice.*let in anyway · Nora / })).toBeVisible()
+  },
+)
 
-test('Front of house selects a card by its title, and remembers the chosen day', async ({
-  counter: { page },
-}) => {
-  const tonight = page.getByRole('link', { name: 'Front of house' })
-  const day = page.getByRole('heading', { level: 1, name: /\d/ })
-  await tonight.click()
-  await expect(page.getByRole('heading', { level: 1, name: 'Front of house' })).toBeVisible()
-  await page.keyboard.press('Alt+PageDown')
-  const chosen = await day.innerText()
-  await page.getByRole('link', { name: /^Sold/ }).first().click()
-  await expect(page).toHaveURL(/#\/counter/)
-  await tonight.click()
-  await expect(day).toHaveText(chosen)
-  await page.getByRole('heading', { level: 2 }).getByRole('button').last().click()
-  await expect(page).toHaveURL(/#\/tonight\/./)
-})
+test(
+  'Front of house selects a card by its title, and remembers the chosen day',
+  inSoak,
+  async ({ counter: { page } }) => {
+    const tonight = page.getByRole('link', { name: 'Front of house' })
+    const day = page.getByRole('heading', { level: 1, name: /\d/ })
+    await tonight.click()
+    await expect(page.getByRole('heading', { level: 1, name: 'Front of house' })).toBeVisible()
+    await page.keyboard.press('Alt+PageDown')
+    const chosen = await day.innerText()
+    await page.getByRole('link', { name: /^Sold/ }).first().click()
+    await expect(page).toHaveURL(/#\/counter/)
+    await tonight.click()
+    await expect(day).toHaveText(chosen)
+    await page.getByRole('heading', { level: 2 }).getByRole('button').last().click()
+    await expect(page).toHaveURL(/#\/tonight\/./)
+  },
+)

@@ -102,7 +102,7 @@ test(
   },
 )
 
-test('a voucher created by a manager applies its discount at the till', async ({ counter, till }) => {
+test('a voucher created by a manager applies its discount at the till', inSoak, async ({ counter, till }) => {
   const manage = await manager(till)
   await manage.open('Vouchers')
   const code = await manage.page.getByLabel('Code', { exact: true }).inputValue()
@@ -165,7 +165,7 @@ test('a fee set by a manager applies to the next ticket', inSoak, async ({ count
   await end(manage.page)
 })
 
-test('an invalid form shows the error next to the field, and creates nothing', async ({ till }) => {
+test('an invalid form shows the error next to the field, and creates nothing', inSoak, async ({ till }) => {
   const manage = await manager(till)
   const { page } = manage
   await manage.fillNewEvent({ name: 'Past Tense', start: inDays(-2, '20:00'), adult: '-5', child: '9' })
@@ -192,7 +192,7 @@ test('an invalid form shows the error next to the field, and creates nothing', a
   await end(page)
 })
 
-test('postponing an event also moves its doors-open time', async ({ till }) => {
+test('postponing an event also moves its doors-open time', inSoak, async ({ till }) => {
   const manage = await manager(till)
   const { page } = manage
   await manage.openEvent('Schubert After Dark')

@@ -60,7 +60,7 @@ test(
 
 test(
   'the menu opens the manual when no one is signed in',
-  onlyIn('desktop', 'a browser has no such menu'),
+  onlyIn('desktop', 'a browser has no such menu', inSoak),
   async ({ startTill }) => {
     const page = await (await startTill({ demo: true, nodes: 1 })).openWindow()
     await new SignInPage(page).ready()

@@ -1,6 +1,6 @@
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { ExchangePage } from '../pages/exchange-page'
 import { OrdersPage } from '../pages/orders-page'
@@ -136,139 +136,153 @@ test(
   },
 )
 
-test('undoing an import explains why each record is kept, and the button shows when an import only cancels a gift card', async ({
-  startTill,
-}) => {
-  const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
-  const main = page.getByRole('main')
-  await page.getByRole('link', { name: 'Manage' }).click()
-  await page.getByRole('link', { name: 'Import and export' }).click()
-  async function bring(name: string, lines: string[], button: string, done: string, answer?: string) {
-    await page.locator('input[type=file]').setInputFiles(file(name, lines))
-    if (answer) await main.locator('[data-question] select').selectOption(answer)
-    await page.getByRole('button', { name: button }).click()
-    await expect(main).toContainText(done)
-  }
-  const customers = [
-    'Number,Name,Email',
-    '1,Ida Varga,ida@example.org',
-    '2,Ole Brandt,ole@example.org',
-    '3,Noor Haddad,noor@example.org',
-  ]
-  await bring('people.csv', customers, 'Import 3 rows', 'Imported: 3 rows.')
-  await bring(
-    'phones.csv',
-    ['Name,Email,Phone', 'Ole Brandt,ole@example.org,01632 960123'],
-    'Import 1 row',
-    'Imported: 1 row.',
-  )
-  const past = [
-    'Order,Event,Date,Price,Name,Email',
-    'K1,Tide Tables,2020-01-20 19:30,21,Ida Varga,ida@example.org',
-  ]
-  await bring('sold.csv', past, 'Import 1 row', 'Every valid ticket in the file is accounted for.', 'make')
-  await bring(
-    'cards.csv',
-    ['Gift card,Balance,Status', 'GC-1000,25,blocked'],
-    'Record 1 row as no longer valid',
-    'Recorded as no longer valid: 1 row.',
-    'no',
-  )
+test(
+  'undoing an import explains why each record is kept, and the button shows when an import only cancels a gift card',
+  inSoak,
+  async ({ startTill }) => {
+    const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
+    const main = page.getByRole('main')
+    await page.getByRole('link', { name: 'Manage' }).click()
+    await page.getByRole('link', { name: 'Import and export' }).click()
+    async function bring(name: string, lines: string[], button: string, done: string, answer?: string) {
+      await page.locator('input[type=file]').setInputFiles(file(name, lines))
+      if (answer) await main.locator('[data-question] select').selectOption(answer)
+      await page.getByRole('button', { name: button }).click()
+      await expect(main).toContainText(done)
+    }
+    const customers = [
+      'Number,Name,Email',
+      '1,Ida Varga,ida@example.org',
+      '2,Ole Brandt,ole@example.org',
+      '3,Noor Haddad,noor@example.org',
+    ]
+    await bring('people.csv', customers, 'Import 3 rows', 'Imported: 3 rows.')
+    await bring(
+      'phones.csv',
+      ['Name,Email,Phone', 'Ole Brandt,ole@example.org,01632 960123'],
+      'Import 1 row',
+      'Imported: 1 row.',
+    )
+    const past = [
+      'Order,Event,Date,Price,Name,Email',
+      'K1,Tide Tables,2020-01-20 19:30,21,Ida Varga,ida@example.org',
+    ]
+    await bring('sold.csv', past, 'Import 1 row', 'Every valid ticket in the file is accounted for.', 'make')
+    await bring(
+      'cards.csv',
+      ['Gift card,Balance,Status', 'GC-1000,25,blocked'],
+      'Record 1 row as no longer valid',
+      'Recorded as no longer valid: 1 row.',
+      'no',
+    )
 
-  await main
-    .getByRole('listitem')
-    .filter({ hasText: 'people.csv' })
-    .getByRole('button', { name: 'Undo import' })
-    .click()
-  await expect(main).toContainText('a later import that changed them is undone: Ole Brandt.')
-  await page.keyboard.press('Alt+y')
-  await expect(main).toContainText(/Undone: 1 row.*them is undone:\s*Ole Brandt.*waiting list:\s*Ida Varga/s)
-})
+    await main
+      .getByRole('listitem')
+      .filter({ hasText: 'people.csv' })
+      .getByRole('button', { name: 'Undo import' })
+      .click()
+    await expect(main).toContainText('a later import that changed them is undone: Ole Brandt.')
+    await page.keyboard.press('Alt+y')
+    await expect(main).toContainText(
+      /Undone: 1 row.*them is undone:\s*Ole Brandt.*waiting list:\s*Ida Varga/s,
+    )
+  },
+)
 
-test('the difference on a cheaper ticket is refunded by the method the cashier chooses, including to an imported gift card', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const counter = await openCounter(till, 'manager')
-  const { page } = counter
-  const main = page.getByRole('main')
-  await page.getByRole('link', { name: 'Manage' }).click()
-  await page.getByRole('link', { name: 'Import and export' }).click()
-  const lists = [
-    ['Show,Date,Time,Hall,Price', 'Tide Tables,2099-01-20,7.30pm,Market Hall,21'],
-    ['Gift card code,Balance', 'GC-1000,25.00'],
-    ['Barcode,Event,Date,Area,Seat,Price', '009631008,Tide Tables,2099-01-20 19:30,Stalls centre,F1,30.00'],
-  ]
-  for (const [n, lines] of lists.entries()) {
-    await page.locator('input[type=file]').setInputFiles(file(`list-${n}.csv`, lines))
-    if (n === 1) await page.getByRole('combobox', { name: /liability/ }).selectOption('no')
-    await page.getByRole('button', { name: /^Import 1 / }).click()
-    await expect(main.getByRole('listitem').filter({ hasText: `list-${n}.csv` })).toContainText('Undo import')
-  }
-  await page.getByRole('link', { name: 'Counter' }).click()
-  await scan(page, '009631008')
-  await new OrdersPage(page).choose(/Exchange/)
-  const exchange = new ExchangePage(counter)
-  await expect(exchange.strip).toBeVisible()
-  await page.keyboard.press('Alt+b')
-  await counter.expectTotal('€9.00')
-  await page.keyboard.press('Enter')
-  await expect(main).toContainText('Choose how to refund the difference.')
-  await page.keyboard.press('Alt+g')
-  await scan(page, 'GC-9999')
-  await page.keyboard.press('Enter')
-  await expect(main).toContainText('The gift card “GC-9999” does not exist.')
-  await counter.tender.getByRole('textbox').fill('GC-1000')
-  await page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('€9.00 is refunded to the gift card')
-})
+test(
+  'the difference on a cheaper ticket is refunded by the method the cashier chooses, including to an imported gift card',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const counter = await openCounter(till, 'manager')
+    const { page } = counter
+    const main = page.getByRole('main')
+    await page.getByRole('link', { name: 'Manage' }).click()
+    await page.getByRole('link', { name: 'Import and export' }).click()
+    const lists = [
+      ['Show,Date,Time,Hall,Price', 'Tide Tables,2099-01-20,7.30pm,Market Hall,21'],
+      ['Gift card code,Balance', 'GC-1000,25.00'],
+      ['Barcode,Event,Date,Area,Seat,Price', '009631008,Tide Tables,2099-01-20 19:30,Stalls centre,F1,30.00'],
+    ]
+    for (const [n, lines] of lists.entries()) {
+      await page.locator('input[type=file]').setInputFiles(file(`list-${n}.csv`, lines))
+      if (n === 1) await page.getByRole('combobox', { name: /liability/ }).selectOption('no')
+      await page.getByRole('button', { name: /^Import 1 / }).click()
+      await expect(main.getByRole('listitem').filter({ hasText: `list-${n}.csv` })).toContainText(
+        'Undo import',
+      )
+    }
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await scan(page, '009631008')
+    await new OrdersPage(page).choose(/Exchange/)
+    const exchange = new ExchangePage(counter)
+    await expect(exchange.strip).toBeVisible()
+    await page.keyboard.press('Alt+b')
+    await counter.expectTotal('€9.00')
+    await page.keyboard.press('Enter')
+    await expect(main).toContainText('Choose how to refund the difference.')
+    await page.keyboard.press('Alt+g')
+    await scan(page, 'GC-9999')
+    await page.keyboard.press('Enter')
+    await expect(main).toContainText('The gift card “GC-9999” does not exist.')
+    await counter.tender.getByRole('textbox').fill('GC-1000')
+    await page.keyboard.press('Enter')
+    await expect(exchange.done(1)).toContainText('€9.00 is refunded to the gift card')
+  },
+)
 
-test('a manager gives an unknown file’s values their meanings, and the party is seated together', async ({
-  startTill,
-}) => {
-  const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
-  const main = page.getByRole('main')
-  await page.getByRole('link', { name: 'Manage' }).click()
-  await page.getByRole('link', { name: 'Import and export' }).click()
-  const bring = (name: string, lines: string[]) =>
-    page.locator('input[type=file]').setInputFiles(file(name, lines))
-  const begin = page.getByRole('button', { name: /^Import \d / })
-  await bring('programme.csv', ['Show,Date,Time,Hall,Price', 'Tide Tables,2099-01-20,7.30pm,Market Hall,21'])
-  await begin.click()
-  await expect(main).toContainText('Imported: 1 performance.')
+test(
+  'a manager gives an unknown file’s values their meanings, and the party is seated together',
+  inSoak,
+  async ({ startTill }) => {
+    const { page } = await openCounter(await startTill({ demo: true, nodes: 1 }), 'manager')
+    const main = page.getByRole('main')
+    await page.getByRole('link', { name: 'Manage' }).click()
+    await page.getByRole('link', { name: 'Import and export' }).click()
+    const bring = (name: string, lines: string[]) =>
+      page.locator('input[type=file]').setInputFiles(file(name, lines))
+    const begin = page.getByRole('button', { name: /^Import \d / })
+    await bring('programme.csv', [
+      'Show,Date,Time,Hall,Price',
+      'Tide Tables,2099-01-20,7.30pm,Market Hall,21',
+    ])
+    await begin.click()
+    await expect(main).toContainText('Imported: 1 performance.')
 
-  await bring('agency.csv', [
-    'Order,Event,Section,Qty,Total,Status,Name,Zq1,Zq2',
-    'W1,Tide Tables 2099-01-20,Downstairs,3,63.00,Pd,Ann Lee,Philippa Quill,Web',
-    'W2,Mystery night,,1,9.00,Pd,Bo Ray,,Web',
-  ])
-  const choose = (name: string, label: string) => page.getByRole('combobox', { name }).selectOption({ label })
-  await choose('Zq1', 'Collected by')
-  await choose('Statuses: Pd', 'Paid')
-  await choose('Performances: Mystery night', 'New performance…')
-  await main.getByRole('textbox', { name: 'Name' }).fill('Old Revue')
-  await main.getByLabel('Date and time').fill('2020-03-01T19:30')
-  await choose('Tickets without a seat number: Downstairs', 'Several sections…')
-  await page.getByRole('checkbox', { name: 'Stalls left' }).check()
-  await page.getByRole('checkbox', { name: 'Stalls right' }).check()
-  await page.getByRole('button', { name: '1 answer still needed' }).click()
-  await expect(begin).toBeDisabled()
-  await expect(page.getByRole('checkbox', { name: /holds a section, row/ })).toBeFocused()
-  await page.keyboard.press('Space')
-  await begin.click()
-  await expect(main).toContainText('Imported: 2 rows.')
-  await expect(main).toContainText('Old Revue, 2020-03-01 19:30')
+    await bring('agency.csv', [
+      'Order,Event,Section,Qty,Total,Status,Name,Zq1,Zq2',
+      'W1,Tide Tables 2099-01-20,Downstairs,3,63.00,Pd,Ann Lee,Philippa Quill,Web',
+      'W2,Mystery night,,1,9.00,Pd,Bo Ray,,Web',
+    ])
+    const choose = (name: string, label: string) =>
+      page.getByRole('combobox', { name }).selectOption({ label })
+    await choose('Zq1', 'Collected by')
+    await choose('Statuses: Pd', 'Paid')
+    await choose('Performances: Mystery night', 'New performance…')
+    await main.getByRole('textbox', { name: 'Name' }).fill('Old Revue')
+    await main.getByLabel('Date and time').fill('2020-03-01T19:30')
+    await choose('Tickets without a seat number: Downstairs', 'Several sections…')
+    await page.getByRole('checkbox', { name: 'Stalls left' }).check()
+    await page.getByRole('checkbox', { name: 'Stalls right' }).check()
+    await page.getByRole('button', { name: '1 answer still needed' }).click()
+    await expect(begin).toBeDisabled()
+    await expect(page.getByRole('checkbox', { name: /holds a section, row/ })).toBeFocused()
+    await page.keyboard.press('Space')
+    await begin.click()
+    await expect(main).toContainText('Imported: 2 rows.')
+    await expect(main).toContainText('Old Revue, 2020-03-01 19:30')
 
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.search.fill('Philippa Quill')
-  await orders.list.getByText(/^X00-/).click()
-  await expect(main).toContainText('For collection by Philippa Quill')
-  await expect(main).toContainText(/Stalls (left|right)/)
-  const seats = [...(await main.innerText()).matchAll(/Row (\w+), seat (\d+)/g)]
-  const numbers = [...new Set(seats.map(([, , seat]) => Number(seat)))].sort((a, b) => a - b)
-  expect([new Set(seats.map(([, row]) => row)).size, numbers.map(n => n - (numbers[0] ?? 0))]).toEqual([
-    1,
-    [0, 1, 2],
-  ])
-})
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.search.fill('Philippa Quill')
+    await orders.list.getByText(/^X00-/).click()
+    await expect(main).toContainText('For collection by Philippa Quill')
+    await expect(main).toContainText(/Stalls (left|right)/)
+    const seats = [...(await main.innerText()).matchAll(/Row (\w+), seat (\d+)/g)]
+    const numbers = [...new Set(seats.map(([, , seat]) => Number(seat)))].sort((a, b) => a - b)
+    expect([new Set(seats.map(([, row]) => row)).size, numbers.map(n => n - (numbers[0] ?? 0))]).toEqual([
+      1,
+      [0, 1, 2],
+    ])
+  },
+)

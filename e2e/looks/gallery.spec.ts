@@ -85,7 +85,7 @@ for (const { name, shows } of states) {
   // A screen's states share most of their components, so the long tests open only its first state and its main states.
   const isFirst = states.find(other => screenOf(other.name) === screenOf(name))?.name === name
   const standsForOthers = isFirst || pictured.includes(name)
-  const withAxe = soaking || standsForOthers
+  const withAxe = soaking || pictured.includes(name)
   test(
     `${name} is whole in German, and fits${withAxe ? ' and passes axe' : ''}`,
     standsForOthers ? {} : inSoak,

@@ -4,7 +4,7 @@ import { expectAccessible } from '../drivers/accessible'
 import { tillsNow } from '../drivers/clock'
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 
 test(
   'a notification during a sale takes no focus, keys or space, and is kept in a list',
@@ -54,34 +54,38 @@ test(
   },
 )
 
-test('Escape closes a dialog that does not have the focus yet, and leaves the basket alone', async ({
-  counter,
-}) => {
-  const { page, basket } = counter
-  await counter.openEvent('The Salt Road')
-  await page.keyboard.press('F1')
-  await expect(basket).toContainText('1 seat')
-
-  for (const [moment, seats] of [
-    ['loading', '2 seats'],
-    ['rendered', '3 seats'],
-  ] as const) {
-    await page.keyboard.press('Control+K')
-    await page.getByRole('option', { name: 'Notifications' }).evaluate(async (option: HTMLElement, when) => {
-      const palette = option.closest('[role="dialog"]')
-      await new Promise<void>(resolve => {
-        new MutationObserver(() => {
-          if (!palette?.isConnected && (when === 'loading' || document.querySelector('[role="dialog"]')))
-            resolve()
-        }).observe(document.body, { subtree: true, childList: true })
-        option.click()
-      })
-      const key = { key: 'Escape', bubbles: true, cancelable: true }
-      document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', key))
-    }, moment)
+test(
+  'Escape closes a dialog that does not have the focus yet, and leaves the basket alone',
+  inSoak,
+  async ({ counter }) => {
+    const { page, basket } = counter
+    await counter.openEvent('The Salt Road')
     await page.keyboard.press('F1')
-    await expect(basket).toContainText(seats)
-    await expect(page.getByRole('dialog')).toBeHidden()
-  }
-  await counter.empty()
-})
+    await expect(basket).toContainText('1 seat')
+
+    for (const [moment, seats] of [
+      ['loading', '2 seats'],
+      ['rendered', '3 seats'],
+    ] as const) {
+      await page.keyboard.press('Control+K')
+      await page
+        .getByRole('option', { name: 'Notifications' })
+        .evaluate(async (option: HTMLElement, when) => {
+          const palette = option.closest('[role="dialog"]')
+          await new Promise<void>(resolve => {
+            new MutationObserver(() => {
+              if (!palette?.isConnected && (when === 'loading' || document.querySelector('[role="dialog"]')))
+                resolve()
+            }).observe(document.body, { subtree: true, childList: true })
+            option.click()
+          })
+          const key = { key: 'Escape', bubbles: true, cancelable: true }
+          document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', key))
+        }, moment)
+      await page.keyboard.press('F1')
+      await expect(basket).toContainText(seats)
+      await expect(page.getByRole('dialog')).toBeHidden()
+    }
+    await counter.empty()
+  },
+)

@@ -72,7 +72,7 @@ test(
   },
 )
 
-test('a collection keeps its merchandise item while a split payment is open', async ({ counter }) => {
+test('a collection keeps its merchandise item while a split payment is open', inSoak, async ({ counter }) => {
   const { page, lastSale } = counter
   const orders = new OrdersPage(page)
   const { press } = countKeys(page)
@@ -96,44 +96,52 @@ test('a collection keeps its merchandise item while a split payment is open', as
   await expect(form).toContainText('Exact cash€32.00')
 })
 
-test('a card refund stays due until the cashier confirms it, even after a reload', async ({ till }) => {
-  const counter = await openCounter(till, 'manager')
-  const { page, lastSale, tender } = counter
-  const { press } = countKeys(page)
-  await counter.openEvent('Night Freight')
-  await press('F1', 'F1', 'F9')
-  await expect(tender).toContainText('into the card terminal')
-  await press('Enter')
-  await expect(lastSale).toContainText('€32 by card')
-  await lastSale.getByRole('link').click()
-  await expect(new OrdersPage(page).act(/^Refund/)).toBeVisible()
-  await press('1', 'Alt+r', 'Enter')
-  const task = page.getByText('Refund €16.00 at the card terminal', { exact: true })
-  await expect(task).toBeVisible()
-  await page.reload()
-  await expect(task).toBeVisible()
-  await expect(page.getByRole('main')).toContainText('refund due')
-  await expect(page.getByRole('main')).not.toContainText(/(?<!not yet |to be )refunded/i)
-  await press('Shift+F10')
-  await expect(task).toBeHidden()
-  await expect(page.getByRole('main')).toContainText(/(?<!not yet |to be )refunded/i)
-  await expect(page.getByRole('main')).not.toContainText('has just updated this order')
-})
+test(
+  'a card refund stays due until the cashier confirms it, even after a reload',
+  inSoak,
+  async ({ till }) => {
+    const counter = await openCounter(till, 'manager')
+    const { page, lastSale, tender } = counter
+    const { press } = countKeys(page)
+    await counter.openEvent('Night Freight')
+    await press('F1', 'F1', 'F9')
+    await expect(tender).toContainText('into the card terminal')
+    await press('Enter')
+    await expect(lastSale).toContainText('€32 by card')
+    await lastSale.getByRole('link').click()
+    await expect(new OrdersPage(page).act(/^Refund/)).toBeVisible()
+    await press('1', 'Alt+r', 'Enter')
+    const task = page.getByText('Refund €16.00 at the card terminal', { exact: true })
+    await expect(task).toBeVisible()
+    await page.reload()
+    await expect(task).toBeVisible()
+    await expect(page.getByRole('main')).toContainText('refund due')
+    await expect(page.getByRole('main')).not.toContainText(/(?<!not yet |to be )refunded/i)
+    await press('Shift+F10')
+    await expect(task).toBeHidden()
+    await expect(page.getByRole('main')).toContainText(/(?<!not yet |to be )refunded/i)
+    await expect(page.getByRole('main')).not.toContainText('has just updated this order')
+  },
+)
 
-test('an undone card sale prompts for its refund only until the refund is confirmed', async ({ till }) => {
-  const counter = await openCounter(till, 'manager')
-  const { press } = countKeys(counter.page)
-  await counter.openEvent('Night Freight')
-  await press('F1', 'F9')
-  await expect(counter.tender).toContainText('into the card terminal')
-  await press('Enter')
-  await counter.orderNumber()
-  await press('Control+z', 'Enter')
-  await expect(counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })).toBeVisible()
-  await expect(counter.basket).toContainText('Refund €16.00')
-  await press('Shift+F10')
-  await expect(counter.basket).not.toContainText('Refund')
-})
+test(
+  'an undone card sale prompts for its refund only until the refund is confirmed',
+  inSoak,
+  async ({ till }) => {
+    const counter = await openCounter(till, 'manager')
+    const { press } = countKeys(counter.page)
+    await counter.openEvent('Night Freight')
+    await press('F1', 'F9')
+    await expect(counter.tender).toContainText('into the card terminal')
+    await press('Enter')
+    await counter.orderNumber()
+    await press('Control+z', 'Enter')
+    await expect(counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })).toBeVisible()
+    await expect(counter.basket).toContainText('Refund €16.00')
+    await press('Shift+F10')
+    await expect(counter.basket).not.toContainText('Refund')
+  },
+)
 
 test(
   'a scan does not answer a prompt, and a cashier takes over the till with her PIN',

@@ -83,51 +83,54 @@ test(
   },
 )
 
-test('one ticket moves to another seat at no charge with the shortcut, the seat and Enter', async ({
-  counter,
-  till,
-}) => {
-  const { number } = await sell(counter, back, 2)
-  const orders = new OrdersPage(counter.page)
-  await orders.open()
-  await orders.openOrder(number)
-  await orders.page
-    .getByRole('checkbox', { name: /^Select / })
-    .last()
-    .check()
-  await orders.choose(/^Exchange 1 ticket/)
-  const exchange = new ExchangePage(counter)
-  await expect(exchange.strip).toContainText('0 of 1 chosen')
-  const seat = await take(counter, 'Balcony, row R')
-  await expect(counter.tender).toContainText('Nothing to pay')
-  await exchange.leaveTheMap()
-  await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('Nothing to pay')
-  const order = await storedOrder(till, number)
-  if (order.status === 'abandoned') throw new Error('not sold')
-  expect(order.lines.map(({ placeLabel }) => placeLabel)).toContain(`Row R, seat ${seat}`)
-  expect(order).toMatchObject({ totalMinor: 36_00, refunds: [], exchanges: [{ differenceMinor: 0 }] })
-})
+test(
+  'one ticket moves to another seat at no charge with the shortcut, the seat and Enter',
+  inSoak,
+  async ({ counter, till }) => {
+    const { number } = await sell(counter, back, 2)
+    const orders = new OrdersPage(counter.page)
+    await orders.open()
+    await orders.openOrder(number)
+    await orders.page
+      .getByRole('checkbox', { name: /^Select / })
+      .last()
+      .check()
+    await orders.choose(/^Exchange 1 ticket/)
+    const exchange = new ExchangePage(counter)
+    await expect(exchange.strip).toContainText('0 of 1 chosen')
+    const seat = await take(counter, 'Balcony, row R')
+    await expect(counter.tender).toContainText('Nothing to pay')
+    await exchange.leaveTheMap()
+    await counter.page.keyboard.press('Enter')
+    await expect(exchange.done(1)).toContainText('Nothing to pay')
+    const order = await storedOrder(till, number)
+    if (order.status === 'abandoned') throw new Error('not sold')
+    expect(order.lines.map(({ placeLabel }) => placeLabel)).toContain(`Row R, seat ${seat}`)
+    expect(order).toMatchObject({ totalMinor: 36_00, refunds: [], exchanges: [{ differenceMinor: 0 }] })
+  },
+)
 
-test('B picks the best available seats for all returned tickets, and choosing too few prompts for confirmation', async ({
-  counter,
-}) => {
-  const { number } = await sell(counter, back, 2)
-  const { exchange } = await beginExchange(counter, number)
-  await counter.page.keyboard.press('Alt+b')
-  await expect(exchange.strip).toContainText('2 of 2 chosen')
-  await counter.basket
-    .getByRole('button', { name: /^Remove Row/ })
-    .first()
-    .click()
-  await expect(exchange.strip).toContainText('1 of 2 chosen')
-  await counter.page.keyboard.press('Enter')
-  await expect(counter.notice).toContainText('Only 1 of 2 new tickets has been chosen.')
-  await expect(counter.notice.getByRole('button', { name: /^Exchange 2 for 1/ })).toBeVisible()
-  await counter.page.keyboard.press('Escape')
-  await counter.page.keyboard.press('Escape')
-  await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-})
+test(
+  'B picks the best available seats for all returned tickets, and choosing too few prompts for confirmation',
+  inSoak,
+  async ({ counter }) => {
+    const { number } = await sell(counter, back, 2)
+    const { exchange } = await beginExchange(counter, number)
+    await counter.page.keyboard.press('Alt+b')
+    await expect(exchange.strip).toContainText('2 of 2 chosen')
+    await counter.basket
+      .getByRole('button', { name: /^Remove Row/ })
+      .first()
+      .click()
+    await expect(exchange.strip).toContainText('1 of 2 chosen')
+    await counter.page.keyboard.press('Enter')
+    await expect(counter.notice).toContainText('Only 1 of 2 new tickets has been chosen.')
+    await expect(counter.notice.getByRole('button', { name: /^Exchange 2 for 1/ })).toBeVisible()
+    await counter.page.keyboard.press('Escape')
+    await counter.page.keyboard.press('Escape')
+    await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+  },
+)
 
 test(
   'to a cheaper event, with the difference refunded in cash after supervisor approval',
@@ -194,7 +197,7 @@ test('an abandoned exchange changes nothing and releases its seats', inSoak, asy
   await other.page.close()
 })
 
-test('a sale in progress takes priority, and the exchange survives a reload', async ({ counter }) => {
+test('a sale in progress takes priority, and the exchange survives a reload', inSoak, async ({ counter }) => {
   const { number } = await sell(counter, back, 1)
   await counter.openEvent('Night Freight')
   await counter.page.keyboard.press('F1')
@@ -211,28 +214,29 @@ test('a sale in progress takes priority, and the exchange survives a reload', as
   await expect(counter.page.getByRole('heading', { level: 1, name: number })).toBeVisible()
 })
 
-test('an exchange paid by card completes once the card terminal has charged the difference', async ({
-  counter,
-  till,
-}) => {
-  const { number } = await sell(counter, back, 1)
-  const { exchange } = await beginExchange(counter, number)
-  await take(counter, front)
-  await counter.page.keyboard.press('F9')
-  await expect(counter.tender).toContainText('Key €8.00 into the card terminal')
-  await counter.page.keyboard.press('Alt+n')
-  await counter.expectTotal('€8.00')
-  await counter.page.keyboard.press('F9')
-  await expectAccessible(counter.page)
-  await counter.page.keyboard.press('Enter')
-  await expect(exchange.done(1)).toContainText('Difference paid')
-  const order = await storedOrder(till, number)
-  expect(order.payments).toMatchObject([
-    { method: 'cash' },
-    { method: 'card', status: 'declined' },
-    { method: 'card', status: 'captured', amountMinor: 8_00 },
-  ])
-})
+test(
+  'an exchange paid by card completes once the card terminal has charged the difference',
+  inSoak,
+  async ({ counter, till }) => {
+    const { number } = await sell(counter, back, 1)
+    const { exchange } = await beginExchange(counter, number)
+    await take(counter, front)
+    await counter.page.keyboard.press('F9')
+    await expect(counter.tender).toContainText('Key €8.00 into the card terminal')
+    await counter.page.keyboard.press('Alt+n')
+    await counter.expectTotal('€8.00')
+    await counter.page.keyboard.press('F9')
+    await expectAccessible(counter.page)
+    await counter.page.keyboard.press('Enter')
+    await expect(exchange.done(1)).toContainText('Difference paid')
+    const order = await storedOrder(till, number)
+    expect(order.payments).toMatchObject([
+      { method: 'cash' },
+      { method: 'card', status: 'declined' },
+      { method: 'card', status: 'captured', amountMinor: 8_00 },
+    ])
+  },
+)
 
 test(
   'the cash part of a split is kept when the card is declined, and returned when the exchange is abandoned',
@@ -352,29 +356,34 @@ test('two customers swap seats, and both orders record the swap', inSoak, async 
   await manager.page.close()
 })
 
-test('exchanging a ticket from years ago starts at the performance currently being sold', async ({
-  counter,
-  till,
-}) => {
-  const { number } = await sell(counter, back, 1)
-  const edit = await editEvent(till, counter.page)
-  try {
-    await counter.openEvent('Night Freight')
-    await edit.event(event => ({ ...event, start: '2021-03-03T19:30:00.000Z' }))
-    await beginExchange(counter, number, 'Night Freight')
-  } finally {
-    await edit.back()
-  }
-})
+test(
+  'exchanging a ticket from years ago starts at the performance currently being sold',
+  inSoak,
+  async ({ counter, till }) => {
+    const { number } = await sell(counter, back, 1)
+    const edit = await editEvent(till, counter.page)
+    try {
+      await counter.openEvent('Night Freight')
+      await edit.event(event => ({ ...event, start: '2021-03-03T19:30:00.000Z' }))
+      await beginExchange(counter, number, 'Night Freight')
+    } finally {
+      await edit.back()
+    }
+  },
+)
 
-test('the refund for an undone sale is not shown during another customer’s exchange', async ({ counter }) => {
-  const { number } = await sell(counter, back, 1)
-  await sell(counter, back, 1)
-  await counter.page.keyboard.press('Control+z')
-  await counter.basket.getByRole('button', { name: /^Undo/ }).click()
-  const refund = counter.basket.getByText('Refund €18.00 cash')
-  await expect(counter.basket.getByRole('button', { name: 'Done' })).toBeVisible()
-  await expect(refund).toBeVisible()
-  await beginExchange(counter, number)
-  await expect(refund).toBeHidden()
-})
+test(
+  'the refund for an undone sale is not shown during another customer’s exchange',
+  inSoak,
+  async ({ counter }) => {
+    const { number } = await sell(counter, back, 1)
+    await sell(counter, back, 1)
+    await counter.page.keyboard.press('Control+z')
+    await counter.basket.getByRole('button', { name: /^Undo/ }).click()
+    const refund = counter.basket.getByText('Refund €18.00 cash')
+    await expect(counter.basket.getByRole('button', { name: 'Done' })).toBeVisible()
+    await expect(refund).toBeVisible()
+    await beginExchange(counter, number)
+    await expect(refund).toBeHidden()
+  },
+)

@@ -148,7 +148,7 @@ test('a counter reservation is found by name and collected in two parts, and the
   await expectAccessible(counter.page)
 })
 
-test('an unrecognised code shows a message', async ({ counter }) => {
+test('an unrecognised code shows a message', inSoak, async ({ counter }) => {
   const orders = new OrdersPage(counter.page)
   await orders.open()
   await orders.find('T01-999999')
@@ -199,44 +199,48 @@ test('a sold seat leads to its order, and an unsold seat is reported as availabl
   await expect(counter.page.getByRole('heading', { level: 1 })).toContainText(/^[TF]\d\d-\d{6}$/)
 })
 
-test('a customer is created at the counter during a sale, and their order is found by name', async ({
-  counter,
-}) => {
-  const { page } = counter
-  await counter.openEvent(event)
-  await page.keyboard.press('F1')
-  await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
-  await page.keyboard.type('Zoë Quist')
-  await expect(counter.basket.getByRole('option', { name: 'New customer “Zoë Quist”' })).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('form', { name: 'New customer' })).toBeVisible()
-  await page.keyboard.type('maura.cotter@example.org', { delay: 50 })
-  await page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('alert')).toContainText('Maura Cotter already has the email address')
-  await counter.basket.getByLabel('Email (optional)').fill('zoe@example.com')
-  await expectAccessible(page)
-  await page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
-  await page.evaluate('document.activeElement?.blur()')
-  await page.keyboard.press('Enter')
-  const number = await counter.orderNumber()
+test(
+  'a customer is created at the counter during a sale, and their order is found by name',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    await counter.openEvent(event)
+    await page.keyboard.press('F1')
+    await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
+    await page.keyboard.type('Zoë Quist')
+    await expect(counter.basket.getByRole('option', { name: 'New customer “Zoë Quist”' })).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('form', { name: 'New customer' })).toBeVisible()
+    await page.keyboard.type('maura.cotter@example.org', { delay: 50 })
+    await page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('alert')).toContainText(
+      'Maura Cotter already has the email address',
+    )
+    await counter.basket.getByLabel('Email (optional)').fill('zoe@example.com')
+    await expectAccessible(page)
+    await page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
+    await page.evaluate('document.activeElement?.blur()')
+    await page.keyboard.press('Enter')
+    const number = await counter.orderNumber()
 
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.find('quist zoe')
-  await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-  await expect(page.getByText('zoe@example.com')).toBeVisible()
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.find('quist zoe')
+    await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+    await expect(page.getByText('zoe@example.com')).toBeVisible()
 
-  // The next sale starts without a name, and typing a few letters finds the earlier customer.
-  await page.getByRole('link', { name: 'Counter' }).click()
-  await counter.openEvent(event)
-  await page.keyboard.press('F1')
-  await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
-  await page.keyboard.type('qui')
-  await expect(counter.basket.getByRole('option').first()).toContainText('zoe@example.com')
-  await page.keyboard.press('Enter')
-  await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
-})
+    // The next sale starts without a name, and typing a few letters finds the earlier customer.
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await counter.openEvent(event)
+    await page.keyboard.press('F1')
+    await counter.basket.getByRole('button', { name: 'Add a customer' }).click()
+    await page.keyboard.type('qui')
+    await expect(counter.basket.getByRole('option').first()).toContainText('zoe@example.com')
+    await page.keyboard.press('Enter')
+    await expect(counter.basket.getByRole('button', { name: 'Zoë Quist', exact: true })).toBeVisible()
+  },
+)
 
 test('the change from a collection replaces the refund shown for an earlier undo', async ({ counter }) => {
   const { page, lastSale, basket } = counter

@@ -46,49 +46,51 @@ test('each cash sale opens the drawer once, then prints its tickets', journey, a
   })
 })
 
-test('an offline, garbled, empty or slow printer is reported without blocking sales, and one key prints the remaining tickets', async ({
-  startTill,
-}) => {
-  await using printer = await startFakePrinter()
-  const counter = await counterThatPrints(await startTill({ demo: true, nodes: 1 }), printer)
-  const { page } = counter
-  const line = printing(counter)
-  let number: string | undefined
-  const sell = async () => {
-    for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
-    number = await counter.orderNumber(number)
-  }
-  await sell()
-  await expect(line).toContainText('1 ticket printed')
+test(
+  'an offline, garbled, empty or slow printer is reported without blocking sales, and one key prints the remaining tickets',
+  inSoak,
+  async ({ startTill }) => {
+    await using printer = await startFakePrinter()
+    const counter = await counterThatPrints(await startTill({ demo: true, nodes: 1 }), printer)
+    const { page } = counter
+    const line = printing(counter)
+    let number: string | undefined
+    const sell = async () => {
+      for (const key of ['F1', 'Enter']) await page.keyboard.press(key)
+      number = await counter.orderNumber(number)
+    }
+    await sell()
+    await expect(line).toContainText('1 ticket printed')
 
-  await printer.become('off')
-  await sell()
-  await expect(line).toContainText('The printer is off or not connected.')
-  await printer.become('garbled')
-  await page.keyboard.press('Control+p')
-  await expect(line).toContainText('The device at the printer’s address is not a receipt printer.')
-  await printer.become('well')
-  await page.keyboard.press('Control+p')
-  await expect(line).toContainText('1 ticket printed')
-  expect(printer.sheets).toHaveLength(2)
+    await printer.become('off')
+    await sell()
+    await expect(line).toContainText('The printer is off or not connected.')
+    await printer.become('garbled')
+    await page.keyboard.press('Control+p')
+    await expect(line).toContainText('The device at the printer’s address is not a receipt printer.')
+    await printer.become('well')
+    await page.keyboard.press('Control+p')
+    await expect(line).toContainText('1 ticket printed')
+    expect(printer.sheets).toHaveLength(2)
 
-  await printer.become('out-of-paper')
-  await sell()
-  await expect(line).toContainText('The printer is out of paper. Load more paper and printing will resume.')
-  await sell()
-  await printer.become('well')
-  await expect(line).toContainText('1 ticket printed')
-  await printer.printed(4)
+    await printer.become('out-of-paper')
+    await sell()
+    await expect(line).toContainText('The printer is out of paper. Load more paper and printing will resume.')
+    await sell()
+    await printer.become('well')
+    await expect(line).toContainText('1 ticket printed')
+    await printer.printed(4)
 
-  await printer.become('stuck')
-  await sell()
-  await expect(line).toContainText('The printer is slow.')
-  await line.getByRole('button', { name: 'Skip printing' }).click()
-  await printer.become('well')
-  await sell()
-  await expect(line).toContainText('1 ticket printed')
-  expect(printer.sheets).toHaveLength(6)
-})
+    await printer.become('stuck')
+    await sell()
+    await expect(line).toContainText('The printer is slow.')
+    await line.getByRole('button', { name: 'Skip printing' }).click()
+    await printer.become('well')
+    await sell()
+    await expect(line).toContainText('1 ticket printed')
+    expect(printer.sheets).toHaveLength(6)
+  },
+)
 
 test(
   'after a power cut the till asks which tickets printed, and a reprint is marked and replaces the original',

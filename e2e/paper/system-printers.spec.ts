@@ -4,7 +4,7 @@ import { type PrintedPage, printedPages } from '../../electron/tools/testing/pri
 import { scannedTicket, testTicketCode } from '../../shared/codes/ticket-code'
 import { desktopOf } from '../drivers/desktop'
 import { expect, test } from '../fixtures'
-import { onlyIn } from '../hosts'
+import { inSoak, onlyIn } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SettingsPage } from '../pages/settings-page'
 import { SignInPage } from '../pages/sign-in-page'
@@ -26,7 +26,7 @@ const placesOn = (pages: PrintedPage[]) =>
 
 test(
   'a system printer prints scannable tickets on stock, a roll and A4, and printer faults neither lose nor duplicate any',
-  onlyIn('desktop', 'only Electron reaches the printers of the system'),
+  onlyIn('desktop', 'only Electron reaches the printers of the system', inSoak),
   async ({ startTill }) => {
     test.skip(withoutCups !== undefined, withoutCups)
     test.slow()

@@ -147,7 +147,7 @@ test(
   },
 )
 
-test('an exported table is sorted as on the screen', async ({ till }) => {
+test('an exported table is sorted as on the screen', inSoak, async ({ till }) => {
   const { page } = await openCounter(till, 'manager')
   const reports = new ReportsPage(page)
   await reports.open()
@@ -167,83 +167,89 @@ test('an exported table is sorted as on the screen', async ({ till }) => {
   await page.close()
 })
 
-test('figures from the previous filter are dimmed, and cannot be exported under the new filter', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  const reports = new ReportsPage(page)
-  await reports.open()
-  await reports.openReport('Sales → Event type', 'Sales by event type')
-  const exporting = page.getByRole('button', { name: 'Export' })
-  const old = page.locator('main [inert] table[aria-rowcount]')
-  await expect(exporting).toBeVisible()
+test(
+  'figures from the previous filter are dimmed, and cannot be exported under the new filter',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    const reports = new ReportsPage(page)
+    await reports.open()
+    await reports.openReport('Sales → Event type', 'Sales by event type')
+    const exporting = page.getByRole('button', { name: 'Export' })
+    const old = page.locator('main [inert] table[aria-rowcount]')
+    await expect(exporting).toBeVisible()
 
-  await slowLine(page, 3_000)
-  await page.getByRole('combobox', { name: 'Period' }).selectOption('everything')
-  await expect(page.getByText('Calculating…')).toBeVisible()
-  expect([await old.count(), await exporting.count()]).toEqual([1, 0])
+    await slowLine(page, 3_000)
+    await page.getByRole('combobox', { name: 'Period' }).selectOption('everything')
+    await expect(page.getByText('Calculating…')).toBeVisible()
+    expect([await old.count(), await exporting.count()]).toEqual([1, 0])
 
-  await expect(exporting).toBeVisible()
-  await expect(old).toHaveCount(0)
-  await page.close()
-})
+    await expect(exporting).toBeVisible()
+    await expect(old).toHaveCount(0)
+    await page.close()
+  },
+)
 
-test('a figure shows its definition on hover and focus, and a chart has a tooltip and a table', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  const reports = new ReportsPage(page)
-  await reports.open()
-  await reports.openReport('Sales → Event type', 'Sales by event type')
-  await page.getByRole('button', { name: 'Gross sales' }).hover()
-  await expect(page.getByRole('tooltip')).toContainText(
-    'The amount paid for tickets, including fees and tax.',
-  )
-  await page.getByRole('img', { name: /^Net sales: / }).hover()
-  await expect(page.locator('.chart-tip')).toContainText(/€\d.*Click for details/)
-  await page.getByRole('button', { name: 'Net tickets' }).focus()
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('Tab')
-  await expect(page.getByRole('tooltip')).toHaveText('Ticket refunds that have been paid to customers.')
-  await page.keyboard.press('Escape')
-  const net = await reports.row('Club').getByRole('cell').last().textContent()
-  await expect(page.getByRole('table', { name: 'Chart data: Net sales' })).toContainText(`Club${net}`)
-  await expectAccessible(page)
+test(
+  'a figure shows its definition on hover and focus, and a chart has a tooltip and a table',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    const reports = new ReportsPage(page)
+    await reports.open()
+    await reports.openReport('Sales → Event type', 'Sales by event type')
+    await page.getByRole('button', { name: 'Gross sales' }).hover()
+    await expect(page.getByRole('tooltip')).toContainText(
+      'The amount paid for tickets, including fees and tax.',
+    )
+    await page.getByRole('img', { name: /^Net sales: / }).hover()
+    await expect(page.locator('.chart-tip')).toContainText(/€\d.*Click for details/)
+    await page.getByRole('button', { name: 'Net tickets' }).focus()
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Tab')
+    await expect(page.getByRole('tooltip')).toHaveText('Ticket refunds that have been paid to customers.')
+    await page.keyboard.press('Escape')
+    const net = await reports.row('Club').getByRole('cell').last().textContent()
+    await expect(page.getByRole('table', { name: 'Chart data: Net sales' })).toContainText(`Club${net}`)
+    await expectAccessible(page)
 
-  // A saved address of a report that has left the sidebar still opens its table.
-  await page.evaluate(() => location.assign('#/reports/by-terminal?period=everything'))
-  await expect(page.getByRole('table', { name: 'Sales by till' })).toContainText('Gross sales')
-  await page.close()
-})
+    // A saved address of a report that has left the sidebar still opens its table.
+    await page.evaluate(() => location.assign('#/reports/by-terminal?period=everything'))
+    await expect(page.getByRole('table', { name: 'Sales by till' })).toContainText('Gross sales')
+    await page.close()
+  },
+)
 
-test('reports are exported as files, both manually and automatically at the end of the day', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  const reports = new ReportsPage(page)
-  await reports.open()
-  for (const [name, beginning] of [
-    ['Table for Excel', 'PK'],
-    ['Table as Parquet', 'PAR1'],
-  ] as const) {
-    const file = await readFile(await reports.export(name))
-    expect(file.toString('latin1', 0, beginning.length)).toBe(beginning)
-  }
+test(
+  'reports are exported as files, both manually and automatically at the end of the day',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    const reports = new ReportsPage(page)
+    await reports.open()
+    for (const [name, beginning] of [
+      ['Table for Excel', 'PK'],
+      ['Table as Parquet', 'PAR1'],
+    ] as const) {
+      const file = await readFile(await reports.export(name))
+      expect(file.toString('latin1', 0, beginning.length)).toBe(beginning)
+    }
 
-  const folder = await mkdtemp(join(tmpdir(), 'box-office-summaries-'))
-  const settings = new SettingsPage(page)
-  await settings.open()
-  const card = settings.card('Daily summary')
-  await card.getByLabel('Folder').fill(folder)
-  await settings.save()
-  await expect(card.getByText(/^saved up to/)).toBeVisible()
-  expect(await readdir(folder)).toEqual([expect.stringMatching(/^box-office \d{4}-\d\d-\d\d\.xlsx$/)])
+    const folder = await mkdtemp(join(tmpdir(), 'box-office-summaries-'))
+    const settings = new SettingsPage(page)
+    await settings.open()
+    const card = settings.card('Daily summary')
+    await card.getByLabel('Folder').fill(folder)
+    await settings.save()
+    await expect(card.getByText(/^saved up to/)).toBeVisible()
+    expect(await readdir(folder)).toEqual([expect.stringMatching(/^box-office \d{4}-\d\d-\d\d\.xlsx$/)])
 
-  await card.getByLabel('Folder').fill('')
-  await settings.save()
-  await rm(folder, { recursive: true })
-  await page.close()
-})
+    await card.getByLabel('Folder').fill('')
+    await settings.save()
+    await rm(folder, { recursive: true })
+    await page.close()
+  },
+)
 
 test('reports pass axe', inSoak, async ({ till }) => {
   const { page } = await openCounter(till, 'manager')

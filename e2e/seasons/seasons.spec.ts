@@ -3,7 +3,7 @@ import { countKeys } from '../drivers/counted-keys'
 import { scan } from '../drivers/scanner'
 import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { demoPassword } from '../pages/sign-in-page'
 
@@ -156,84 +156,86 @@ test(
   },
 )
 
-test('a manager creates next season’s package and runs renewals, and a cashier finds a renewal by name and takes payment', async ({
-  startTill,
-}) => {
-  const till = await startTill({ demo: true, nodes: 1 })
-  const { page } = await openCounter(till, 'manager')
-  const { terminal, close } = await secondLine(till, page)
-  await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
-  const [old, next] = [eventIds.slice(0, 2), ['Ferry', 'Darragh']]
-  const wanted = { name: 'Old', currency: 'EUR', eventIds: old, prices, isOnSale: true }
-  await terminal.seasons.set({ operationId: newId(), packageId: 'old', wanted })
-  const sale = { basketId: newId(), orderId: newId() }
-  const request = { packageId: 'old', eventIds: old, priceTypes: ['adult'], isOnCard: true }
-  const { totalMinor: amountMinor } = await terminal.seasons.hold({ ...sale, ...request })
-  const payments = [{ method: 'cash' as const, amountMinor, tenderedMinor: amountMinor }]
-  await terminal.selling.commit({ ...sale, buyer: 'maura', payments })
-  await close()
+test(
+  'a manager creates next season’s package and runs renewals, and a cashier finds a renewal by name and takes payment',
+  inSoak,
+  async ({ startTill }) => {
+    const till = await startTill({ demo: true, nodes: 1 })
+    const { page } = await openCounter(till, 'manager')
+    const { terminal, close } = await secondLine(till, page)
+    await terminal.session.signIn({ username: 'aoife', password: demoPassword.manager })
+    const [old, next] = [eventIds.slice(0, 2), ['Ferry', 'Darragh']]
+    const wanted = { name: 'Old', currency: 'EUR', eventIds: old, prices, isOnSale: true }
+    await terminal.seasons.set({ operationId: newId(), packageId: 'old', wanted })
+    const sale = { basketId: newId(), orderId: newId() }
+    const request = { packageId: 'old', eventIds: old, priceTypes: ['adult'], isOnCard: true }
+    const { totalMinor: amountMinor } = await terminal.seasons.hold({ ...sale, ...request })
+    const payments = [{ method: 'cash' as const, amountMinor, tenderedMinor: amountMinor }]
+    await terminal.selling.commit({ ...sale, buyer: 'maura', payments })
+    await close()
 
-  await page.getByRole('link', { name: 'Manage' }).click()
-  await page.getByRole('link', { name: 'Packages' }).click()
-  await page.getByRole('button', { name: 'New package' }).click()
-  await page.getByLabel('Name', { exact: true }).fill('Next')
-  await page.getByLabel('Last season’s package').selectOption({ label: 'Old' })
-  for (const name of next) await page.getByRole('checkbox', { name }).check()
-  await page.getByLabel('Zone D, Adult').fill('3o')
-  await page.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByText('Enter an amount above zero, such as 1200')).toBeVisible()
-  await page.getByLabel('Zone D, Adult').fill('30')
-  await page.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByText('This will reserve 1 season ticket for 1 subscriber.')).toBeVisible()
-  await page.getByLabel('Deadline').fill(`1 March ${new Date().getFullYear() + 3}`)
-  await page.getByRole('button', { name: 'Reserve the seats' }).click()
-  await expect(page.getByText(/Enter an earlier deadline/)).toBeVisible()
-  await page.getByLabel('Deadline').fill('tomorrow')
-  await page.getByRole('button', { name: 'Reserve the seats' }).click()
-  await page.getByRole('button', { name: 'Reserve and email' }).click()
-  await expect(page.getByText('1 season ticket reserved for 1 subscriber.')).toBeVisible()
-  await expect(page.getByText(/This will reserve/)).toBeHidden()
-  const subscribers = page.getByRole('table', { name: 'Subscribers' })
-  await expect(subscribers).toContainText(/Cotter, Maura.*Not paid yet/)
+    await page.getByRole('link', { name: 'Manage' }).click()
+    await page.getByRole('link', { name: 'Packages' }).click()
+    await page.getByRole('button', { name: 'New package' }).click()
+    await page.getByLabel('Name', { exact: true }).fill('Next')
+    await page.getByLabel('Last season’s package').selectOption({ label: 'Old' })
+    for (const name of next) await page.getByRole('checkbox', { name }).check()
+    await page.getByLabel('Zone D, Adult').fill('3o')
+    await page.getByRole('button', { name: 'Save' }).click()
+    await expect(page.getByText('Enter an amount above zero, such as 1200')).toBeVisible()
+    await page.getByLabel('Zone D, Adult').fill('30')
+    await page.getByRole('button', { name: 'Save' }).click()
+    await expect(page.getByText('This will reserve 1 season ticket for 1 subscriber.')).toBeVisible()
+    await page.getByLabel('Deadline').fill(`1 March ${new Date().getFullYear() + 3}`)
+    await page.getByRole('button', { name: 'Reserve the seats' }).click()
+    await expect(page.getByText(/Enter an earlier deadline/)).toBeVisible()
+    await page.getByLabel('Deadline').fill('tomorrow')
+    await page.getByRole('button', { name: 'Reserve the seats' }).click()
+    await page.getByRole('button', { name: 'Reserve and email' }).click()
+    await expect(page.getByText('1 season ticket reserved for 1 subscriber.')).toBeVisible()
+    await expect(page.getByText(/This will reserve/)).toBeHidden()
+    const subscribers = page.getByRole('table', { name: 'Subscribers' })
+    await expect(subscribers).toContainText(/Cotter, Maura.*Not paid yet/)
 
-  const links = page.getByRole('region', { name: 'Payment links' })
-  await links.getByRole('button', { name: 'Email payment links' }).click()
-  await links.getByRole('button', { name: 'Send links' }).click()
-  await expect(links).toContainText('Links sent: 1 of 1.')
-  await expect(links.getByRole('button', { name: 'Email payment links' })).toBeDisabled()
+    const links = page.getByRole('region', { name: 'Payment links' })
+    await links.getByRole('button', { name: 'Email payment links' }).click()
+    await links.getByRole('button', { name: 'Send links' }).click()
+    await expect(links).toContainText('Links sent: 1 of 1.')
+    await expect(links.getByRole('button', { name: 'Email payment links' })).toBeDisabled()
 
-  await subscribers.getByRole('link', { name: 'Cotter, Maura' }).click()
-  await expect(page.getByRole('button', { name: /^Take payment/ })).toBeVisible()
-  for (const key of ['Alt+p', '1', 'Enter']) await page.keyboard.press(key)
-  await expect(page.getByText(/Change the price: Row .*· Adult/)).toBeVisible()
-  await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: /^Take payment/ }).click()
-  await expect(page.getByRole('button', { name: /^Exact cash/ }).first()).toBeVisible()
-  for (const key of ['Control+d', 'Escape', 'Control+d']) await page.keyboard.press(key)
-  await page.getByRole('textbox', { name: /Donation/ }).fill('5000')
-  for (const key of ['Enter', 'Escape']) await page.keyboard.press(key)
-  await expect(page.getByRole('textbox', { name: /Donation/ })).toBeFocused()
-  await page.keyboard.type('5')
-  await expect(page.getByRole('button', { name: /^Exact cash/ })).toContainText('€35.00')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: /Donation: €5.00/ })).toBeVisible()
-  const donationAfter = async (keys: string[], sum: string) => {
-    await page.getByRole('textbox', { name: /Cash received/ }).click()
-    for (const key of keys) await page.keyboard.press(key)
-    await expect(page.getByRole('button', { name: `Donation: ${sum}` })).toBeVisible()
-  }
-  await donationAfter(['Control+d', '7', 'Enter'], '€7.00')
-  await donationAfter([...'90', 'Control+d'], '€60.00')
-  // Entering a cash amount that leaves no change cancels the donation of the change, and restores the donation that the
-  // customer specified.
-  await donationAfter([...'35', 'Control+d', 'Enter'], '€7.00')
-  await donationAfter([...'90', 'Control+d', ...'40', 'Control+d'], '€10.00')
-  await scan(page, 'RAFFLE-50')
-  await expect(page.getByText(/Gift card.*50/).first()).toBeVisible()
-  await expect(page.getByRole('textbox', { name: /Gift card code/ })).toBeHidden()
-  await page.keyboard.press('Enter')
-  await expect(page.getByText(/€40.00 (by|with|from a|on a) gift card/i).first()).toBeVisible()
-  await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
-  await page.goBack()
-  await expect(subscribers).toContainText(/Cotter, Maura.*Renewed/)
-})
+    await subscribers.getByRole('link', { name: 'Cotter, Maura' }).click()
+    await expect(page.getByRole('button', { name: /^Take payment/ })).toBeVisible()
+    for (const key of ['Alt+p', '1', 'Enter']) await page.keyboard.press(key)
+    await expect(page.getByText(/Change the price: Row .*· Adult/)).toBeVisible()
+    await page.keyboard.press('Escape')
+    await page.getByRole('button', { name: /^Take payment/ }).click()
+    await expect(page.getByRole('button', { name: /^Exact cash/ }).first()).toBeVisible()
+    for (const key of ['Control+d', 'Escape', 'Control+d']) await page.keyboard.press(key)
+    await page.getByRole('textbox', { name: /Donation/ }).fill('5000')
+    for (const key of ['Enter', 'Escape']) await page.keyboard.press(key)
+    await expect(page.getByRole('textbox', { name: /Donation/ })).toBeFocused()
+    await page.keyboard.type('5')
+    await expect(page.getByRole('button', { name: /^Exact cash/ })).toContainText('€35.00')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('button', { name: /Donation: €5.00/ })).toBeVisible()
+    const donationAfter = async (keys: string[], sum: string) => {
+      await page.getByRole('textbox', { name: /Cash received/ }).click()
+      for (const key of keys) await page.keyboard.press(key)
+      await expect(page.getByRole('button', { name: `Donation: ${sum}` })).toBeVisible()
+    }
+    await donationAfter(['Control+d', '7', 'Enter'], '€7.00')
+    await donationAfter([...'90', 'Control+d'], '€60.00')
+    // Entering a cash amount that leaves no change cancels the donation of the change, and restores the donation that the
+    // customer specified.
+    await donationAfter([...'35', 'Control+d', 'Enter'], '€7.00')
+    await donationAfter([...'90', 'Control+d', ...'40', 'Control+d'], '€10.00')
+    await scan(page, 'RAFFLE-50')
+    await expect(page.getByText(/Gift card.*50/).first()).toBeVisible()
+    await expect(page.getByRole('textbox', { name: /Gift card code/ })).toBeHidden()
+    await page.keyboard.press('Enter')
+    await expect(page.getByText(/€40.00 (by|with|from a|on a) gift card/i).first()).toBeVisible()
+    await expect(page.getByRole('button', { name: /^Refund/ })).toBeVisible()
+    await page.goBack()
+    await expect(subscribers).toContainText(/Cotter, Maura.*Renewed/)
+  },
+)

@@ -41,7 +41,7 @@ test(
   },
 )
 
-test('W holds a wheelchair space, and the companion sits beside it', async ({ counter }) => {
+test('W holds a wheelchair space, and the companion sits beside it', inSoak, async ({ counter }) => {
   await counter.openEvent(event)
   await counter.page.keyboard.press('PageDown')
   await counter.page.keyboard.press('Alt+w')

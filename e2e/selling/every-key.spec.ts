@@ -1,6 +1,7 @@
 import { type KeyCommandName, keyTable } from '../../renderer/features/selling/keys/key-table'
 import { expectDocumentTab } from '../drivers/document-tab'
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import type { CounterPage } from '../pages/counter-page'
 
 const seated = 'The Salt Road'
@@ -278,16 +279,18 @@ const seen: Record<
   },
 }
 
-test('every key on the shortcut sheet works as described, one after another in one window', async ({
-  counter,
-}) => {
-  test.slow()
-  const desk: KeyboardCounter = {
-    counter,
-    async press(...keys) {
-      for (const key of keys) await counter.page.keyboard.press(key)
-    },
-  }
-  for (const [does, look] of Object.entries(seen)) await test.step(does, () => look(desk))
-  expect([...Object.keys(seen), ...elsewhere].sort()).toEqual(keyTable.map(row => row.does).sort())
-})
+test(
+  'every key on the shortcut sheet works as described, one after another in one window',
+  inSoak,
+  async ({ counter }) => {
+    test.slow()
+    const desk: KeyboardCounter = {
+      counter,
+      async press(...keys) {
+        for (const key of keys) await counter.page.keyboard.press(key)
+      },
+    }
+    for (const [does, look] of Object.entries(seen)) await test.step(does, () => look(desk))
+    expect([...Object.keys(seen), ...elsewhere].sort()).toEqual(keyTable.map(row => row.does).sort())
+  },
+)

@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 
 const event = 'Night Freight' // adult €16
 
@@ -23,28 +24,30 @@ test('the last sale is undone with one key and one confirmation, never twice', a
   await expect(counter.lastSale).toBeHidden()
 })
 
-test('a typed amount goes where the cashier intended after two cash parts, a refused undo and a refused key', async ({
-  counter,
-}) => {
-  const { page, lastSale, tender } = counter
-  const press = async (...keys: string[]) => {
-    for (const key of keys) await page.keyboard.press(key, { delay: 60 })
-  }
-  await counter.openEvent(event)
-  await press('F1', 'Alt+c', '5', '0', 'Enter')
-  await expect(page.getByText('in case you pressed it by accident')).toBeVisible()
-  await press('Escape', 'F1', 'F10', '1', '0', 'Enter', '5', '0', 'Enter')
-  await expect(tender).toContainText('€28.00')
-  await tender.getByRole('button', { name: /^Sell/ }).click()
-  const first = await counter.orderNumber()
-  await press('Alt+c', '4', '0', 'Enter')
-  await expect(lastSale).toContainText(/paid €40.*€8\.00/)
+test(
+  'a typed amount goes where the cashier intended after two cash parts, a refused undo and a refused key',
+  inSoak,
+  async ({ counter }) => {
+    const { page, lastSale, tender } = counter
+    const press = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key, { delay: 60 })
+    }
+    await counter.openEvent(event)
+    await press('F1', 'Alt+c', '5', '0', 'Enter')
+    await expect(page.getByText('in case you pressed it by accident')).toBeVisible()
+    await press('Escape', 'F1', 'F10', '1', '0', 'Enter', '5', '0', 'Enter')
+    await expect(tender).toContainText('€28.00')
+    await tender.getByRole('button', { name: /^Sell/ }).click()
+    const first = await counter.orderNumber()
+    await press('Alt+c', '4', '0', 'Enter')
+    await expect(lastSale).toContainText(/paid €40.*€8\.00/)
 
-  await press('F1', 'F1', 'Control+z')
-  await expect(counter.notice).toContainText('undoes the previous customer’s sale')
-  await press('5', '0', 'Enter')
-  await expect(counter.notice).toContainText('in case you pressed it by accident')
-  await counter.pay.click()
-  await counter.orderNumber(first)
-  await expect(lastSale).toContainText('€18.00')
-})
+    await press('F1', 'F1', 'Control+z')
+    await expect(counter.notice).toContainText('undoes the previous customer’s sale')
+    await press('5', '0', 'Enter')
+    await expect(counter.notice).toContainText('in case you pressed it by accident')
+    await counter.pay.click()
+    await counter.orderNumber(first)
+    await expect(lastSale).toContainText('€18.00')
+  },
+)

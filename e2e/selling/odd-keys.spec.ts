@@ -276,7 +276,7 @@ test(
   },
 )
 
-test('the counter stays on its performance while a manager views another', async ({ till }) => {
+test('the counter stays on its performance while a manager views another', inSoak, async ({ till }) => {
   const counter = await openCounter(till, 'manager')
   const { page } = counter
   await counter.openEvent('The Salt Road')

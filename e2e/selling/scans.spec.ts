@@ -1,7 +1,7 @@
 import { testTicketCode } from '#shared/codes/ticket-code'
 import { scan } from '../drivers/scanner'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
 import { OrdersPage } from '../pages/orders-page'
 
@@ -112,43 +112,45 @@ test(
   },
 )
 
-test('an unrecognised scan types nothing and sells nothing, whether in a sale or in a field', async ({
-  counter,
-}) => {
-  const { page } = counter
-  await counter.openEvent('Night Freight')
-  // A scan adds no digits to a typed quantity or cash amount.
-  await page.keyboard.press('2')
-  await scan(page, '9781234567873')
-  await expect(page.getByRole('alert')).toContainText(
-    '9781234567873 was not recognised and looks like a product barcode',
-  )
-  await page.keyboard.press('F1')
-  await counter.expectTotal('€32.00')
-  await page.keyboard.press('Shift+F1')
-  await page.keyboard.type('50')
-  await scan(page, '9781234567897')
-  await expect(page.getByRole('alert')).toContainText(
-    '9781234567897 was not recognised and looks like a product barcode',
-  )
-  await expect(counter.lastSale).toBeHidden()
-  await counter.expectTotal('€16.00')
+test(
+  'an unrecognised scan types nothing and sells nothing, whether in a sale or in a field',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    await counter.openEvent('Night Freight')
+    // A scan adds no digits to a typed quantity or cash amount.
+    await page.keyboard.press('2')
+    await scan(page, '9781234567873')
+    await expect(page.getByRole('alert')).toContainText(
+      '9781234567873 was not recognised and looks like a product barcode',
+    )
+    await page.keyboard.press('F1')
+    await counter.expectTotal('€32.00')
+    await page.keyboard.press('Shift+F1')
+    await page.keyboard.type('50')
+    await scan(page, '9781234567897')
+    await expect(page.getByRole('alert')).toContainText(
+      '9781234567897 was not recognised and looks like a product barcode',
+    )
+    await expect(counter.lastSale).toBeHidden()
+    await counter.expectTotal('€16.00')
 
-  const search = page.getByRole('combobox', { name: 'Search events' })
-  await search.focus()
-  await page.keyboard.type('night')
-  await scan(page, '9781234567880')
-  await expect(page.getByRole('alert')).toContainText(
-    '9781234567880 was not recognised and looks like a product barcode',
-  )
-  await scan(page, 'T01-0', { computer: 'greek', end: '\t' })
-  await expect(page.getByRole('alert')).toContainText('was only partly read')
-  await scan(page, 'T01-000001\rT01-000002')
-  await expect(page.getByRole('alert')).toContainText('Several codes were scanned at once')
-  await expect(search).toHaveValue('night')
-  await expect(search).toBeFocused()
+    const search = page.getByRole('combobox', { name: 'Search events' })
+    await search.focus()
+    await page.keyboard.type('night')
+    await scan(page, '9781234567880')
+    await expect(page.getByRole('alert')).toContainText(
+      '9781234567880 was not recognised and looks like a product barcode',
+    )
+    await scan(page, 'T01-0', { computer: 'greek', end: '\t' })
+    await expect(page.getByRole('alert')).toContainText('was only partly read')
+    await scan(page, 'T01-000001\rT01-000002')
+    await expect(page.getByRole('alert')).toContainText('Several codes were scanned at once')
+    await expect(search).toHaveValue('night')
+    await expect(search).toBeFocused()
 
-  await page.evaluate('document.activeElement?.blur()')
-  await page.keyboard.press('Enter')
-  await expect(counter.lastSale).toContainText('€34.00')
-})
+    await page.evaluate('document.activeElement?.blur()')
+    await page.keyboard.press('Enter')
+    await expect(counter.lastSale).toContainText('€34.00')
+  },
+)

@@ -1,6 +1,6 @@
 import type { CDPSession } from '@playwright/test'
 import { expect, test } from '../fixtures'
-import { byTouch } from '../hosts'
+import { byTouch, inSoak } from '../hosts'
 import { type CounterPage, openCounter } from '../pages/counter-page'
 
 interface Finger {
@@ -31,7 +31,7 @@ const widthOf = async (counter: CounterPage, seat: string) =>
   (await counter.seat(seat).boundingBox())?.width ?? 0
 
 test.describe('touch only, on the seating plan', byTouch(), () => {
-  test('pinching zooms and a two-finger drag pans, and neither selects a seat', async ({ till }) => {
+  test('pinching zooms and a two-finger drag pans, and neither selects a seat', inSoak, async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter
     const session = await page.context().newCDPSession(page)
@@ -64,51 +64,57 @@ test.describe('touch only, on the seating plan', byTouch(), () => {
     await page.close()
   })
 
-  test('tapping a small seat zooms in until it is finger-sized, and the next tap selects it', async ({
-    till,
-  }) => {
-    const counter = await openCounter(till, 'cashier', { hasTouch: true })
-    const { page } = counter
-    await counter.openEvent('The Salt Road')
-    await counter.goToRow('Balcony, row N')
-    await expect(counter.seat('2')).toBeAttached()
-    const [free = 0] = await counter.freeSeats()
-    const seat = String(free)
-    const tap = async () => {
-      const { x, y } = await counter.middleOf(seat)
-      await page.touchscreen.tap(x, y)
-    }
-    expect(await widthOf(counter, seat)).toBeLessThan(32)
-    await tap()
-    await expect.poll(() => widthOf(counter, seat)).toBeGreaterThanOrEqual(32)
-    await expect(counter.basket).toContainText('The basket is empty')
-    await tap()
-    await expect(counter.basket).toContainText(`Row N, seat ${seat}`)
-    await tap()
-    await expect(counter.basket).toContainText('The basket is empty')
-    await page.close()
-  })
+  test(
+    'tapping a small seat zooms in until it is finger-sized, and the next tap selects it',
+    inSoak,
+    async ({ till }) => {
+      const counter = await openCounter(till, 'cashier', { hasTouch: true })
+      const { page } = counter
+      await counter.openEvent('The Salt Road')
+      await counter.goToRow('Balcony, row N')
+      await expect(counter.seat('2')).toBeAttached()
+      const [free = 0] = await counter.freeSeats()
+      const seat = String(free)
+      const tap = async () => {
+        const { x, y } = await counter.middleOf(seat)
+        await page.touchscreen.tap(x, y)
+      }
+      expect(await widthOf(counter, seat)).toBeLessThan(32)
+      await tap()
+      await expect.poll(() => widthOf(counter, seat)).toBeGreaterThanOrEqual(32)
+      await expect(counter.basket).toContainText('The basket is empty')
+      await tap()
+      await expect(counter.basket).toContainText(`Row N, seat ${seat}`)
+      await tap()
+      await expect(counter.basket).toContainText('The basket is empty')
+      await page.close()
+    },
+  )
 
-  test('a long press on a seat shows the same details as hovering, and selects nothing', async ({ till }) => {
-    const counter = await openCounter(till, 'cashier', { hasTouch: true })
-    const { page } = counter
-    const session = await page.context().newCDPSession(page)
-    await counter.openEvent('The Salt Road')
-    await counter.goToRow('Balcony, row N')
-    await expect(counter.seat('2')).toBeAttached()
-    const [free = 0] = await counter.freeSeats()
-    const tip = page.getByText(`Balcony, row N, seat ${free}`, { exact: true })
-    await oneFinger(session, await counter.middleOf(String(free)), async () => {
+  test(
+    'a long press on a seat shows the same details as hovering, and selects nothing',
+    inSoak,
+    async ({ till }) => {
+      const counter = await openCounter(till, 'cashier', { hasTouch: true })
+      const { page } = counter
+      const session = await page.context().newCDPSession(page)
+      await counter.openEvent('The Salt Road')
+      await counter.goToRow('Balcony, row N')
+      await expect(counter.seat('2')).toBeAttached()
+      const [free = 0] = await counter.freeSeats()
+      const tip = page.getByText(`Balcony, row N, seat ${free}`, { exact: true })
+      await oneFinger(session, await counter.middleOf(String(free)), async () => {
+        await expect(tip).toBeVisible()
+      })
       await expect(tip).toBeVisible()
-    })
-    await expect(tip).toBeVisible()
-    await expect(counter.basket).toContainText('The basket is empty')
-    await oneFinger(session, { x: 600, y: 220 }, async () => {})
-    await expect(tip).toBeHidden()
-    await page.close()
-  })
+      await expect(counter.basket).toContainText('The basket is empty')
+      await oneFinger(session, { x: 600, y: 220 }, async () => {})
+      await expect(tip).toBeHidden()
+      await page.close()
+    },
+  )
 
-  test('every touch target around the map is 44 pixels high', async ({ till }) => {
+  test('every touch target around the map is 44 pixels high', inSoak, async ({ till }) => {
     const counter = await openCounter(till, 'cashier', { hasTouch: true })
     const { page } = counter
     await counter.openEvent('The Salt Road')

@@ -63,40 +63,42 @@ for (const { handed, keys, says, change } of [
     await expect(counter.lastSale).toContainText(change)
   })
 
-test('after no response and a reload, the cashier confirms whether the card was charged, and each answer is handled', async ({
-  counter,
-}) => {
-  await counter.openEvent(event)
-  const { page } = counter
-  const unanswered = async () => {
-    await page.keyboard.press('F1')
-    await page.keyboard.press('F9')
-    await expect(atTerminal(counter, '€16.00')).toBeVisible()
-    await page.reload()
-    await expect(wasIt(counter, '€16.00')).toBeVisible()
-  }
-  await unanswered()
-  await page.keyboard.press('Alt+y')
-  const sold = await counter.orderNumber()
+test(
+  'after no response and a reload, the cashier confirms whether the card was charged, and each answer is handled',
+  inSoak,
+  async ({ counter }) => {
+    await counter.openEvent(event)
+    const { page } = counter
+    const unanswered = async () => {
+      await page.keyboard.press('F1')
+      await page.keyboard.press('F9')
+      await expect(atTerminal(counter, '€16.00')).toBeVisible()
+      await page.reload()
+      await expect(wasIt(counter, '€16.00')).toBeVisible()
+    }
+    await unanswered()
+    await page.keyboard.press('Alt+y')
+    const sold = await counter.orderNumber()
 
-  const before = await counter.placesLeft()
-  await unanswered()
-  await page.getByRole('button', { name: /^No, not charged/ }).click()
-  await page.getByRole('button', { name: /^Release seats/ }).click()
-  await expect(counter.notice).toContainText('was released. Nothing was charged')
-  await expect.poll(() => counter.placesLeft()).toBe(before)
-  await expect(counter.lastSale).toContainText(sold)
+    const before = await counter.placesLeft()
+    await unanswered()
+    await page.getByRole('button', { name: /^No, not charged/ }).click()
+    await page.getByRole('button', { name: /^Release seats/ }).click()
+    await expect(counter.notice).toContainText('was released. Nothing was charged')
+    await expect.poll(() => counter.placesLeft()).toBe(before)
+    await expect(counter.lastSale).toContainText(sold)
 
-  await page.keyboard.press('Escape')
-  await unanswered()
-  await page.keyboard.press('Alt+r')
-  await expect(counter.notice).toContainText('€16.00 must be refunded to the card')
-  const task = counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })
-  await expect(task).toBeVisible()
-  await counter.page.keyboard.press('Shift+F10')
-  await expect(task).toBeHidden()
-  await expect.poll(() => counter.placesLeft()).toBe(before)
-})
+    await page.keyboard.press('Escape')
+    await unanswered()
+    await page.keyboard.press('Alt+r')
+    await expect(counter.notice).toContainText('€16.00 must be refunded to the card')
+    const task = counter.page.getByText('Refund €16.00 at the card terminal', { exact: true })
+    await expect(task).toBeVisible()
+    await counter.page.keyboard.press('Shift+F10')
+    await expect(task).toBeHidden()
+    await expect.poll(() => counter.placesLeft()).toBe(before)
+  },
+)
 
 test(
   'a card terminal payment is recovered after the application is killed',

@@ -100,7 +100,7 @@ test(
 
 test(
   'a window whose terminal has stopped shows how old its seat data is, and sells nothing',
-  onlyIn('browser', 'a window of the desktop ends with its till'),
+  onlyIn('browser', 'a window of the desktop ends with its till', inSoak),
   async ({ till, startTill }) => {
     const other = await startTill({ endpoints: till.endpoints })
     const counter = await openCounter(other)
@@ -126,7 +126,7 @@ test(
 
 test(
   'a URL with an old token or another till’s token immediately shows what to do',
-  onlyIn('browser', 'a window of the desktop has no key'),
+  onlyIn('browser', 'a window of the desktop has no key', inSoak),
   async ({ till }) => {
     const page = await till.openWindow()
     const { origin } = new URL(page.url())
@@ -155,23 +155,25 @@ test(
   },
 )
 
-test('another sale’s pending card cannot be resolved in the middle of a split payment', async ({
-  counter,
-}) => {
-  const { tender, basket } = counter
-  const { press } = countKeys(counter.page)
-  const answer = basket.getByRole('button', { name: 'Resolve', exact: true })
-  await counter.openEvent('Night Freight')
-  await press('F1', 'F9')
-  await expect(tender).toContainText('into the card terminal')
-  await press('Alt+u')
-  await tender.getByRole('button', { name: 'Ask me later' }).click()
-  await press('F1', '5', 'F10')
-  await answer.click()
-  await expect(counter.notice).toContainText('A split payment is in progress')
-  await tender.getByRole('button', { name: 'Remove Cash' }).click()
-  await counter.empty()
-  await answer.click()
-  await press('Alt+y')
-  await counter.orderNumber()
-})
+test(
+  'another sale’s pending card cannot be resolved in the middle of a split payment',
+  inSoak,
+  async ({ counter }) => {
+    const { tender, basket } = counter
+    const { press } = countKeys(counter.page)
+    const answer = basket.getByRole('button', { name: 'Resolve', exact: true })
+    await counter.openEvent('Night Freight')
+    await press('F1', 'F9')
+    await expect(tender).toContainText('into the card terminal')
+    await press('Alt+u')
+    await tender.getByRole('button', { name: 'Ask me later' }).click()
+    await press('F1', '5', 'F10')
+    await answer.click()
+    await expect(counter.notice).toContainText('A split payment is in progress')
+    await tender.getByRole('button', { name: 'Remove Cash' }).click()
+    await counter.empty()
+    await answer.click()
+    await press('Alt+y')
+    await counter.orderNumber()
+  },
+)

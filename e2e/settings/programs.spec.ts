@@ -1,7 +1,8 @@
 import { expect, test } from '../fixtures'
+import { inSoak } from '../hosts'
 import { SignInPage } from '../pages/sign-in-page'
 
-test('the API key list shows a key that was created elsewhere', async ({ till }) => {
+test('the API key list shows a key that was created elsewhere', inSoak, async ({ till }) => {
   async function openPrograms() {
     const page = await till.openWindow()
     await new SignInPage(page).signInAs('admin')

@@ -1,6 +1,6 @@
 import { connectTo } from '../drivers/cluster'
 import { expect, test } from '../fixtures'
-import { journey } from '../hosts'
+import { inSoak, journey } from '../hosts'
 import { CounterPage } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
@@ -45,7 +45,7 @@ test('the keyspace can be browsed, and no response contains a hash', async ({ ti
   await page.close()
 })
 
-test('sales can be queried in read-only SQL', async ({ till }) => {
+test('sales can be queried in read-only SQL', inSoak, async ({ till }) => {
   const page = await till.openWindow()
   await new SignInPage(page).signInAs('admin')
   await page.getByRole('link', { name: 'Admin' }).click()

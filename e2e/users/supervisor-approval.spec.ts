@@ -92,32 +92,34 @@ test(
   },
 )
 
-test('a reservation is collected by name and paid with €50, and can still be found by that name afterwards', async ({
-  counter,
-}) => {
-  const { page } = counter
-  await counter.openEvent(event)
-  for (const key of ['F1', 'Control+Enter']) await page.keyboard.press(key)
-  await page.getByLabel('Name for collection').fill('Zimmermann')
-  await page.keyboard.press('Enter')
-  const number = await counter.orderNumber()
-  const orders = new OrdersPage(page)
-  await orders.open()
-  await orders.find('zimmermann')
-  await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-  await page.keyboard.press('Alt+t')
-  await expect(orders.acts).toContainText('Exact cash')
-  for (const digit of '50') await page.keyboard.press(digit)
-  await expect(orders.acts.getByLabel('Cash received')).toHaveValue('50')
-  await expect(orders.acts).toContainText('€34.00')
-  await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText(/Change due.*€34\.00/)
+test(
+  'a reservation is collected by name and paid with €50, and can still be found by that name afterwards',
+  inSoak,
+  async ({ counter }) => {
+    const { page } = counter
+    await counter.openEvent(event)
+    for (const key of ['F1', 'Control+Enter']) await page.keyboard.press(key)
+    await page.getByLabel('Name for collection').fill('Zimmermann')
+    await page.keyboard.press('Enter')
+    const number = await counter.orderNumber()
+    const orders = new OrdersPage(page)
+    await orders.open()
+    await orders.find('zimmermann')
+    await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+    await page.keyboard.press('Alt+t')
+    await expect(orders.acts).toContainText('Exact cash')
+    for (const digit of '50') await page.keyboard.press(digit)
+    await expect(orders.acts.getByLabel('Cash received')).toHaveValue('50')
+    await expect(orders.acts).toContainText('€34.00')
+    await page.keyboard.press('Enter')
+    await expect(orders.acts.getByRole('status')).toContainText(/Change due.*€34\.00/)
 
-  await page.getByRole('link', { name: 'Counter' }).click()
-  await orders.open()
-  // The earlier search is cleared, so it hides no orders.
-  await expect(orders.search).toHaveValue('')
-  await orders.find('zimmermann')
-  await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
-  await expect(page.getByText('Sold', { exact: true }).first()).toBeVisible()
-})
+    await page.getByRole('link', { name: 'Counter' }).click()
+    await orders.open()
+    // The earlier search is cleared, so it hides no orders.
+    await expect(orders.search).toHaveValue('')
+    await orders.find('zimmermann')
+    await expect(page.getByRole('heading', { level: 1, name: number })).toBeVisible()
+    await expect(page.getByText('Sold', { exact: true }).first()).toBeVisible()
+  },
+)

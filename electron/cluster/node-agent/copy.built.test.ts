@@ -7,6 +7,7 @@ import { admin } from '../../tools/testing/computers/computer'
 import { mayMakeNetworks } from '../../tools/testing/computers/network'
 import { keysAt, lackedAt, openVenueAt, Site, untilCopy } from '../../tools/testing/computers/site'
 import { until } from '../../tools/testing/computers/until'
+import { soaking } from '../../tools/testing/seed'
 import { smallVenue } from '../../tools/testing/venue'
 import { entriesPerSnapshot } from '../etcd/local/node-arguments'
 import { nodeLogPath } from '../etcd/local/node-log'
@@ -78,58 +79,61 @@ describe.skipIf(!mayMakeNetworks())(
       expect(await office.command('audit')).toMatchObject({ ok: true, orders: 6 })
     })
 
-    it('catches up a standby that was off for a year, so that it can take over', async () => {
-      using site = new Site()
-      const office = await openVenueAt(site.add('office'))
-      const foyer = await site.join('foyer', office)
-      await untilCopy(foyer)
-      await foyer.shutDown()
-      await foyer.stayOffFor(365 * 24)
-      for (let n = 0; n < entriesPerSnapshot; n++) await office.sell()
-      await office.asAdmin(page => page.cluster.begin({ task: 'compact' }))
-      // After a restart, the primary has only the log entries written since its last snapshot.
-      await office.shutDown()
-      await office.switchOn()
-      await office.sell()
+    if (soaking)
+      it('catches up a standby that was off for a year, so that it can take over', async () => {
+        using site = new Site()
+        const office = await openVenueAt(site.add('office'))
+        const foyer = await site.join('foyer', office)
+        await untilCopy(foyer)
+        await foyer.shutDown()
+        await foyer.stayOffFor(365 * 24)
+        for (let n = 0; n < entriesPerSnapshot; n++) await office.sell()
+        await office.asAdmin(page => page.cluster.begin({ task: 'compact' }))
+        // After a restart, the primary has only the log entries written since its last snapshot.
+        await office.shutDown()
+        await office.switchOn()
+        await office.sell()
 
-      await foyer.switchOn()
-      await untilCopy(foyer)
-      await foyer.sell()
-      const nodes = await foyer.inNodeAgentsFolder('etcd')
-      const logs = () => readdirSync(nodes).map(name => readFileSync(nodeLogPath(join(nodes, name)), 'utf8'))
-      await expect.poll(() => logs().join().includes('"applied snapshot"'), patiently).toBe(true)
-      office.cutPower()
-      await foyer.sees('that it may take over', ({ heir }) => heir?.isThis)
-      await until('it has taken over', () => foyer.command('take-over'))
-      await foyer.sell()
-      expect(await lackedAt(foyer, office)).toEqual([])
-      expect(await foyer.command('audit')).toMatchObject({ ok: true })
-    })
-
-    it('reports the seat that was sold twice when the primary was only unplugged from the network', async () => {
-      using site = new Site()
-      const office = await openVenueAt(site.add('office'))
-      const foyer = await site.join('foyer', office)
-      await untilCopy(foyer)
-      office.plug.cut()
-      // The power fails at each step of the failover.
-      for (const made of ['next/snapshot.db', 'next/node', undefined]) {
-        foyer.command('take-over').catch(() => {})
-        const isThere = async () => made && existsSync(await foyer.inNodeAgentsFolder(made))
-        const isDone = async () => (await foyer.generation())?.number === 2
-        await until(`it has made ${made}`, async () => (await isThere()) || isDone(), 5)
-        foyer.cutPower()
         await foyer.switchOn()
-      }
-      await foyer.sell(1)
-      const twice = await office.sell(1)
-      await office.sell(2)
-      office.plug.mend()
-      await untilCopy(foyer)
-      await office.sell()
-      await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([twice])
-      expect(JSON.stringify(await keysAt(foyer, 'lost:'))).toContain(twice)
-      expect(await keysAt(foyer, 'config:restored')).toMatchObject([{ isTakeOver: true }])
-    })
+        await untilCopy(foyer)
+        await foyer.sell()
+        const nodes = await foyer.inNodeAgentsFolder('etcd')
+        const logs = () =>
+          readdirSync(nodes).map(name => readFileSync(nodeLogPath(join(nodes, name)), 'utf8'))
+        await expect.poll(() => logs().join().includes('"applied snapshot"'), patiently).toBe(true)
+        office.cutPower()
+        await foyer.sees('that it may take over', ({ heir }) => heir?.isThis)
+        await until('it has taken over', () => foyer.command('take-over'))
+        await foyer.sell()
+        expect(await lackedAt(foyer, office)).toEqual([])
+        expect(await foyer.command('audit')).toMatchObject({ ok: true })
+      })
+
+    if (soaking)
+      it('reports the seat that was sold twice when the primary was only unplugged from the network', async () => {
+        using site = new Site()
+        const office = await openVenueAt(site.add('office'))
+        const foyer = await site.join('foyer', office)
+        await untilCopy(foyer)
+        office.plug.cut()
+        // The power fails at each step of the failover.
+        for (const made of ['next/snapshot.db', 'next/node', undefined]) {
+          foyer.command('take-over').catch(() => {})
+          const isThere = async () => made && existsSync(await foyer.inNodeAgentsFolder(made))
+          const isDone = async () => (await foyer.generation())?.number === 2
+          await until(`it has made ${made}`, async () => (await isThere()) || isDone(), 5)
+          foyer.cutPower()
+          await foyer.switchOn()
+        }
+        await foyer.sell(1)
+        const twice = await office.sell(1)
+        await office.sell(2)
+        office.plug.mend()
+        await untilCopy(foyer)
+        await office.sell()
+        await expect.poll(() => lackedAt(foyer, office), patiently).toEqual([twice])
+        expect(JSON.stringify(await keysAt(foyer, 'lost:'))).toContain(twice)
+        expect(await keysAt(foyer, 'config:restored')).toMatchObject([{ isTakeOver: true }])
+      })
   },
 )

@@ -17,46 +17,47 @@ async function shownCode(at: Computer): Promise<string> {
 describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', { timeout: 600_000 }, () => {
   beforeAll(ensureBuilt)
 
-  it.skipIf(!hasOldPackage)(
-    'from release 0.10.0 keep working without a new code (needs the git history)',
-    async () => {
-      using site = new Site()
-      const [office, hatch] = [site.add('office'), site.add('hatch')]
-      const { script } = office
-      await copyOldPackage(join(site.folder, 'old'))
-      office.script = hatch.script = join(site.folder, 'old/out/main/command.js')
-      async function update(one: Computer) {
-        await one.shutDown()
-        one.script = script
-        await one.switchOn()
-      }
-      await openVenueAt(office, 3)
-      await hatch.switchOn('--nodes', '1')
-      // If the connection test times out, that release uses up the code and saves nothing.
-      await until('it has joined', async () => {
-        await office.asAdmin(page => page.invitations.invite({ address: office.plug.address }))
-        const { saved } = await (await hatch.page()).access.join({ code: await shownCode(office) })
-        return saved
-      })
-      await hatch.shutDown()
-      await hatch.switchOn()
-      await hatch.sell()
+  if (soaking)
+    it.skipIf(!hasOldPackage)(
+      'from release 0.10.0 keep working without a new code (needs the git history)',
+      async () => {
+        using site = new Site()
+        const [office, hatch] = [site.add('office'), site.add('hatch')]
+        const { script } = office
+        await copyOldPackage(join(site.folder, 'old'))
+        office.script = hatch.script = join(site.folder, 'old/out/main/command.js')
+        async function update(one: Computer) {
+          await one.shutDown()
+          one.script = script
+          await one.switchOn()
+        }
+        await openVenueAt(office, 3)
+        await hatch.switchOn('--nodes', '1')
+        // If the connection test times out, that release uses up the code and saves nothing.
+        await until('it has joined', async () => {
+          await office.asAdmin(page => page.invitations.invite({ address: office.plug.address }))
+          const { saved } = await (await hatch.page()).access.join({ code: await shownCode(office) })
+          return saved
+        })
+        await hatch.shutDown()
+        await hatch.switchOn()
+        await hatch.sell()
 
-      await update(office)
-      const foyer = await site.join('foyer', office)
-      await hatch.sell()
-      await foyer.sees('the older till', ({ computers }) =>
-        computers.some(one => one.till === 'T02' && one.isThroughFirst),
-      )
-      await update(hatch)
-      await untilCopy(hatch)
-      await hatch.sell()
-      office.cutPower()
-      await foyer.command('take-over')
-      await hatch.sell()
-      await expect.poll(() => lackedAt(hatch, foyer), { timeout: 90_000 }).toEqual([])
-    },
-  )
+        await update(office)
+        const foyer = await site.join('foyer', office)
+        await hatch.sell()
+        await foyer.sees('the older till', ({ computers }) =>
+          computers.some(one => one.till === 'T02' && one.isThroughFirst),
+        )
+        await update(hatch)
+        await untilCopy(hatch)
+        await hatch.sell()
+        office.cutPower()
+        await foyer.command('take-over')
+        await hatch.sell()
+        await expect.poll(() => lackedAt(hatch, foyer), { timeout: 90_000 }).toEqual([])
+      },
+    )
 
   const returns = [
     ['when an admin chooses', 'on'],
@@ -92,38 +93,39 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     },
   )
 
-  it('stay separate from another venue that gets their addresses, and are replaced in one step', async () => {
-    using site = new Site()
-    const [office, neighbour] = await Promise.all([
-      openVenueAt(site.add('office')),
-      openVenueAt(site.add('neighbour')),
-    ])
-    const [foyer] = await Promise.all([site.join('foyer', office), neighbour.invite('--keeps-data')])
-    const { address } = office.plug
-    office.plug.readdress(neighbour.plug.address)
-    neighbour.plug.readdress(address)
-    await foyer.sell()
-    expect((await neighbour.topology()).computers).toHaveLength(1)
+  if (soaking)
+    it('stay separate from another venue that gets their addresses, and are replaced in one step', async () => {
+      using site = new Site()
+      const [office, neighbour] = await Promise.all([
+        openVenueAt(site.add('office')),
+        openVenueAt(site.add('neighbour')),
+      ])
+      const [foyer] = await Promise.all([site.join('foyer', office), neighbour.invite('--keeps-data')])
+      const { address } = office.plug
+      office.plug.readdress(neighbour.plug.address)
+      neighbour.plug.readdress(address)
+      await foyer.sell()
+      expect((await neighbour.topology()).computers).toHaveLength(1)
 
-    const id = await foyer.id()
-    await office.asAdmin(page => page.computers.replace({ id }))
-    await foyer.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
-    const [next, code] = [site.add('next'), await shownCode(office)]
-    // The power fails as soon as the venue has accepted the code.
-    const cutShort = next.switchOn('--join', code).catch(() => {})
-    await office.sees('the new computer', ({ computers }) =>
-      computers.some(({ name }) => name.includes('next')),
-    )
-    next.cutPower()
-    await cutShort
-    await next.switchOn('--join', code)
-    await next.sell()
-    expect((await untilCopy(office)).computers.map(({ name }) => name)).toEqual([
-      'T01 (office)',
-      'T03 (next)',
-    ])
-    expect(await lackedAt(next, office, foyer)).toEqual([])
-  })
+      const id = await foyer.id()
+      await office.asAdmin(page => page.computers.replace({ id }))
+      await foyer.sees('that it is shut out', ({ stop }) => stop?.is === 'shut-out')
+      const [next, code] = [site.add('next'), await shownCode(office)]
+      // The power fails as soon as the venue has accepted the code.
+      const cutShort = next.switchOn('--join', code).catch(() => {})
+      await office.sees('the new computer', ({ computers }) =>
+        computers.some(({ name }) => name.includes('next')),
+      )
+      next.cutPower()
+      await cutShort
+      await next.switchOn('--join', code)
+      await next.sell()
+      expect((await untilCopy(office)).computers.map(({ name }) => name)).toEqual([
+        'T01 (office)',
+        'T03 (next)',
+      ])
+      expect(await lackedAt(next, office, foyer)).toEqual([])
+    })
 
   it('cannot sell once their access is revoked, even on the primary’s own machine', async () => {
     using site = new Site()

@@ -14,6 +14,7 @@ import type { Connection } from '../../cluster/etcd/model'
 import { startApp, type TestApp } from '../../tools/testing/app'
 import { quietLog as log } from '../../tools/testing/log'
 import { enrolOlderTill } from '../../tools/testing/older-till'
+import { soaking } from '../../tools/testing/seed'
 import { cash, newSale, seats } from '../../tools/testing/terminal'
 import { openSmallVenue } from '../../tools/testing/venue'
 
@@ -237,15 +238,16 @@ it('restores only when no other till is changing the cluster, and blocks others 
     .toBe('begun')
 }, 120_000)
 
-it('restores an unreachable cluster', async () => {
-  await chief.backups.backUp()
-  const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
-  const { nodes } = JSON.parse(await readFile(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
-  process.kill(nodes[0].pid, 'SIGSTOP')
-  await chief.rescue.restore({ folder, name })
-  expect(
-    await stateWith(chief, ({ restored, problem, task }) => !task && (problem ?? restored)),
-  ).toMatchObject({
-    by: 'chief',
-  })
-}, 120_000)
+if (soaking)
+  it('restores an unreachable cluster', async () => {
+    await chief.backups.backUp()
+    const { name } = await stateWith(chief, ({ backups: [first], task }) => !task && first)
+    const { nodes } = JSON.parse(await readFile(join(dataDir, 'etcd', 'processes.json'), 'utf8'))
+    process.kill(nodes[0].pid, 'SIGSTOP')
+    await chief.rescue.restore({ folder, name })
+    expect(
+      await stateWith(chief, ({ restored, problem, task }) => !task && (problem ?? restored)),
+    ).toMatchObject({
+      by: 'chief',
+    })
+  }, 120_000)

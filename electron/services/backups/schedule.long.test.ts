@@ -27,6 +27,7 @@ import { makeDisk, mayMount } from '../../tools/testing/hanging-disk'
 import { quietLog as log } from '../../tools/testing/log'
 import { eventually } from '../../tools/testing/patience'
 import { demandSignIn, root, startSecuredNode } from '../../tools/testing/secured-node'
+import { soaking } from '../../tools/testing/seed'
 import { cash, newSale, seats, startTerminal, type TestTerminal } from '../../tools/testing/terminal'
 import { makeUsbDrive } from '../../tools/testing/usb-drive'
 import { venueForEachTest } from '../../tools/testing/venue-for-each-test'
@@ -109,28 +110,29 @@ it('removes the temporary copy left by a killed verification at start-up', async
   await expect.poll(() => existsSync(left)).toBe(false)
 })
 
-it('backs up a full store, and records the backup once there is space', async () => {
-  await start()
-  await backups.backUp('ines')
-  await fillUp(venue.cluster)
-  now += minute
-  await backups.backUp('mira')
-  const { lastVerified } = backups.state()
-  await venue.keys.care.disarm()
-  const takenAt = new Date(now).toISOString()
-  expect(lastVerified).toMatchObject({ takenAt })
-  await backups.schedule.look()
-  expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
-  const verified = { found: { violations: 0 } }
-  expect(backups.state()).toMatchObject({ problem: undefined, backups: [verified, verified] })
-  await eventually(async () => {
-    const { kvs } = await venue.keys.range('audit:', 'audit;')
-    expect(kvs.map(kv => keyspace.audit.read(kv)).at(-1)).toMatchObject({
-      action: 'backup-made',
-      actor: 'mira',
+if (soaking)
+  it('backs up a full store, and records the backup once there is space', async () => {
+    await start()
+    await backups.backUp('ines')
+    await fillUp(venue.cluster)
+    now += minute
+    await backups.backUp('mira')
+    const { lastVerified } = backups.state()
+    await venue.keys.care.disarm()
+    const takenAt = new Date(now).toISOString()
+    expect(lastVerified).toMatchObject({ takenAt })
+    await backups.schedule.look()
+    expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
+    const verified = { found: { violations: 0 } }
+    expect(backups.state()).toMatchObject({ problem: undefined, backups: [verified, verified] })
+    await eventually(async () => {
+      const { kvs } = await venue.keys.range('audit:', 'audit;')
+      expect(kvs.map(kv => keyspace.audit.read(kv)).at(-1)).toMatchObject({
+        action: 'backup-made',
+        actor: 'mira',
+      })
     })
   })
-})
 
 it('takes hourly backups once a folder is set, and reports the problem until it can', async () => {
   await start()
@@ -157,63 +159,66 @@ it('takes hourly backups once a folder is set, and reports the problem until it 
   await until(({ task }) => task?.kind === 'backup')
 }, 60_000)
 
-it('returns to its schedule when a clock that was five years fast is corrected', async () => {
-  const fastMinutes = 1_826 * 24 * 60
-  now += fastMinutes * minute
-  await start()
-  await backups.keepIn(join(home, 'chosen'))
-  await backups.backUp('ines')
-  now -= fastMinutes * minute
-  await backups.schedule.look()
-  now += 15 * minute
-  await backups.schedule.look()
-  const takenAt = '2026-11-20T18:15:00.000Z'
-  expect(backups.state().backups).toHaveLength(2)
-  await backups.schedule.look()
-  await eventually(() => expect(backups.state().lastVerified).toMatchObject({ takenAt }))
-  expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
-})
-
-it('does not count a backup dated in the future as the latest, and shows the corrected schedule', async () => {
-  const till = await venue.start()
-  await start({ undone: undefined, restart: () => Promise.reject(new Error('not asked for')) }, till)
-  await backups.backUp('ines')
-  now += 24 * 60 * minute
-  await backups.backUp('ines')
-  await till.caughtUp()
-  now -= (24 * 60 - 50) * minute
-  await backups.schedule.look()
-  const takenAt = '2026-11-20T18:00:00.000Z'
-  expect(backups.state()).toMatchObject({
-    lastVerified: { takenAt },
-    nextAt: '2026-11-20T19:00:00.000Z',
-    backups: [{ takenAt }, { takenAt: '2026-11-21T18:00:00.000Z' }],
+if (soaking)
+  it('returns to its schedule when a clock that was five years fast is corrected', async () => {
+    const fastMinutes = 1_826 * 24 * 60
+    now += fastMinutes * minute
+    await start()
+    await backups.keepIn(join(home, 'chosen'))
+    await backups.backUp('ines')
+    now -= fastMinutes * minute
+    await backups.schedule.look()
+    now += 15 * minute
+    await backups.schedule.look()
+    const takenAt = '2026-11-20T18:15:00.000Z'
+    expect(backups.state().backups).toHaveLength(2)
+    await backups.schedule.look()
+    await eventually(() => expect(backups.state().lastVerified).toMatchObject({ takenAt }))
+    expect((await venue.keys.get(keyspace.config.backup.key()))?.value).toContain(takenAt)
   })
-  await eventually(async () => {
-    const told = await venue.keys.get(keyspace.config.backup.key())
-    expect(told && keyspace.config.backup.read(told)).toMatchObject({ takenAt })
-  })
-  await till.caughtUp()
-  now -= 60 * minute
-  await backups.schedule.look()
-  expect(backups.state()).toMatchObject({ lastVerified: undefined, nextAt: '2026-11-20T18:05:00.000Z' })
-}, 60_000)
 
-it('does not wait an hour after a power cut interrupts a backup’s verification', async () => {
-  const till = await venue.start()
-  const folder = join(home, 'disk')
-  await start(undefined, till)
-  await backups.keepIn(folder)
-  await backups.backUp('chief')
-  now += minute
-  await backups.backUp('chief')
-  expect(backups.state().nextAt).toBe('2026-11-20T19:01:00.000Z')
-  const [{ name = '' } = {}] = backups.state().backups
-  for (const note of readdirSync(folder).filter(file => file !== name && file.startsWith(name)))
-    rmSync(join(folder, note))
-  await backups.keepIn(folder)
-  expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')
-}, 60_000)
+if (soaking)
+  it('does not count a backup dated in the future as the latest, and shows the corrected schedule', async () => {
+    const till = await venue.start()
+    await start({ undone: undefined, restart: () => Promise.reject(new Error('not asked for')) }, till)
+    await backups.backUp('ines')
+    now += 24 * 60 * minute
+    await backups.backUp('ines')
+    await till.caughtUp()
+    now -= (24 * 60 - 50) * minute
+    await backups.schedule.look()
+    const takenAt = '2026-11-20T18:00:00.000Z'
+    expect(backups.state()).toMatchObject({
+      lastVerified: { takenAt },
+      nextAt: '2026-11-20T19:00:00.000Z',
+      backups: [{ takenAt }, { takenAt: '2026-11-21T18:00:00.000Z' }],
+    })
+    await eventually(async () => {
+      const told = await venue.keys.get(keyspace.config.backup.key())
+      expect(told && keyspace.config.backup.read(told)).toMatchObject({ takenAt })
+    })
+    await till.caughtUp()
+    now -= 60 * minute
+    await backups.schedule.look()
+    expect(backups.state()).toMatchObject({ lastVerified: undefined, nextAt: '2026-11-20T18:05:00.000Z' })
+  }, 60_000)
+
+if (soaking)
+  it('does not wait an hour after a power cut interrupts a backup’s verification', async () => {
+    const till = await venue.start()
+    const folder = join(home, 'disk')
+    await start(undefined, till)
+    await backups.keepIn(folder)
+    await backups.backUp('chief')
+    now += minute
+    await backups.backUp('chief')
+    expect(backups.state().nextAt).toBe('2026-11-20T19:01:00.000Z')
+    const [{ name = '' } = {}] = backups.state().backups
+    for (const note of readdirSync(folder).filter(file => file !== name && file.startsWith(name)))
+      rmSync(join(folder, note))
+    await backups.keepIn(folder)
+    expect(backups.state().nextAt).toBe('2026-11-20T18:15:00.000Z')
+  }, 60_000)
 
 it('announces the last good backup again to a manually restored cluster that has no record of it', async () => {
   const till = await venue.start()
@@ -289,27 +294,28 @@ it('leaves another venue’s backups in the same folder untouched, even from a t
   expect(readdirSync(folder).filter(name => name.endsWith('.part'))).toHaveLength(1)
 }, 60_000)
 
-it.skipIf(!mayMount)(
-  'abandons a backup if the disk hangs during the write, and takes the next one elsewhere (needs root to create the disk)',
-  async () => {
-    await using disk = makeDisk()
-    const till = await venue.start()
-    await start(undefined, till)
-    await backups.keepIn(join(disk.path, 'backups'))
-    const hanging = backups.backUp('chief')
-    await until(({ task }) => task?.step === 'saving')
-    // The frozen disk still lists its files.
-    await disk.whileFrozen(async () => {
-      await hanging
-      expect(backups.state()).toMatchObject({ task: undefined, problem: { reason: 'silent' } })
+if (soaking)
+  it.skipIf(!mayMount)(
+    'abandons a backup if the disk hangs during the write, and takes the next one elsewhere (needs root to create the disk)',
+    async () => {
+      await using disk = makeDisk()
+      const till = await venue.start()
+      await start(undefined, till)
+      await backups.keepIn(join(disk.path, 'backups'))
+      const hanging = backups.backUp('chief')
+      await until(({ task }) => task?.step === 'saving')
+      // The frozen disk still lists its files.
+      await disk.whileFrozen(async () => {
+        await hanging
+        expect(backups.state()).toMatchObject({ task: undefined, problem: { reason: 'silent' } })
 
-      await backups.keepIn(join(home, 'elsewhere'))
-      await backups.backUp('chief')
-      expect(backups.state()).toMatchObject({ problem: undefined, backups: [{ found: { violations: 0 } }] })
-    })
-  },
-  60_000,
-)
+        await backups.keepIn(join(home, 'elsewhere'))
+        await backups.backUp('chief')
+        expect(backups.state()).toMatchObject({ problem: undefined, backups: [{ found: { violations: 0 } }] })
+      })
+    },
+    60_000,
+  )
 
 it('abandons verification if a backup cannot be read in time, and keeps the backup', async () => {
   await start(undefined, undefined, { checkWithinMs: 1 })
@@ -336,119 +342,121 @@ function hangingDisk(): string {
 }
 const canMount = mayMount && existsSync('/dev/fuse')
 
-it.skipIf(!canMount)(
-  'reports an unresponsive folder and keeps selling (only where a disk can be mounted)',
-  async () => {
-    const disk = hangingDisk()
-    const till = await venue.start()
-    await start(undefined, till)
-    // More calls than there are file I/O threads.
-    const asked = Array.from({ length: 6 }, () => backups.keepIn(disk))
-    const { orderId } = newSale()
-    const sale = { orderId, wanted: seats(1), expectedMinor: 40_00, payments: cash(40_00) }
-    expect(await till.selling.sellAtOnce(till.seller, sale)).toMatchObject({ order: { status: 'sold' } })
-    await Promise.all(asked)
-    expect(backups.state()).toMatchObject({ backups: [], problem: { reason: 'silent' } })
-    await backups.keepIn(home)
-    expect(backups.state().problem).toBeUndefined()
-  },
-  60_000,
-)
+if (soaking)
+  it.skipIf(!canMount)(
+    'reports an unresponsive folder and keeps selling (only where a disk can be mounted)',
+    async () => {
+      const disk = hangingDisk()
+      const till = await venue.start()
+      await start(undefined, till)
+      // More calls than there are file I/O threads.
+      const asked = Array.from({ length: 6 }, () => backups.keepIn(disk))
+      const { orderId } = newSale()
+      const sale = { orderId, wanted: seats(1), expectedMinor: 40_00, payments: cash(40_00) }
+      expect(await till.selling.sellAtOnce(till.seller, sale)).toMatchObject({ order: { status: 'sold' } })
+      await Promise.all(asked)
+      expect(backups.state()).toMatchObject({ backups: [], problem: { reason: 'silent' } })
+      await backups.keepIn(home)
+      expect(backups.state().problem).toBeUndefined()
+    },
+    60_000,
+  )
 
-describe.runIf(mayMount)('an unplugged drive (needs root to mount one)', () => {
-  const admin = { username: 'ines', name: 'Ines', role: 'admin' } as const
-  const patient = { patienceMs: 60_000 }
-  const backupsOn = (path: string) => readdirSync(path).filter(name => /\.db(\.age)?$/.test(name))
+if (soaking)
+  describe.runIf(mayMount)('an unplugged drive (needs root to mount one)', () => {
+    const admin = { username: 'ines', name: 'Ines', role: 'admin' } as const
+    const patient = { patienceMs: 60_000 }
+    const backupsOn = (path: string) => readdirSync(path).filter(name => /\.db(\.age)?$/.test(name))
 
-  it.for(['before the backup', 'saving', 'checking'])('gets no automatic backup: %s', async step => {
-    using drive = makeUsbDrive()
-    drive.plugIn()
-    await start(undefined, undefined, patient)
-    await backups.keepIn(drive.path)
-    if (step === 'before the backup') drive.pullOut()
-    else void until(({ task }) => task?.step === step).then(drive.pullOut)
-    await backups.backUp('ines')
-    expect(backups.state()).toMatchObject({
-      problem: { reason: 'missing', detail: coded.backup.disconnected(drive.path) },
-      backups: [],
-      lastVerified: undefined,
-    })
-    expect(readdirSync(drive.path)).toEqual([])
-
-    drive.plugIn()
-    now += minute
-    await backups.backUp('ines')
-    expect(backups.state()).toMatchObject({ problem: undefined, lastVerified: { folder: drive.path } })
-  })
-
-  it('is not offered as an empty folder to restore from', async () => {
-    using drive = makeUsbDrive()
-    drive.plugIn()
-    await start({ undone: undefined, restart: () => Promise.reject(new Error('not asked for')) })
-    await backups.keepIn(drive.path)
-    const restorer = backups.restorerFor('ines')
-    expect(await restorer.backups(undefined)).toEqual({ folder: drive.path, backups: [] })
-    drive.pullOut()
-    await expect(restorer.backups(undefined)).rejects.toMatchObject({
-      data: { detail: coded.backup.disconnected(drive.path) },
-    })
-    expect(await restorer.backups(home)).toEqual({ folder: home, backups: [] })
-  })
-
-  it.for(['.', 'not made yet'])(
-    'is refused as an off-site drive if it holds the backup folder: %s',
-    async name => {
+    it.for(['before the backup', 'saving', 'checking'])('gets no automatic backup: %s', async step => {
       using drive = makeUsbDrive()
       drive.plugIn()
       await start(undefined, undefined, patient)
-      const backupFolder = join(drive.path, name)
-      await backups.keepIn(backupFolder)
-      const before = readdirSync(drive.path)
-      await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
-        data: { detail: coded.backup.holdsBackupFolder(backupFolder) },
+      await backups.keepIn(drive.path)
+      if (step === 'before the backup') drive.pullOut()
+      else void until(({ task }) => task?.step === step).then(drive.pullOut)
+      await backups.backUp('ines')
+      expect(backups.state()).toMatchObject({
+        problem: { reason: 'missing', detail: coded.backup.disconnected(drive.path) },
+        backups: [],
+        lastVerified: undefined,
       })
-      expect(readdirSync(drive.path)).toEqual(before)
-      expect(backups.state().stick).toBeUndefined()
-    },
-  )
+      expect(readdirSync(drive.path)).toEqual([])
 
-  it('is distinguished from the internal disk, and refused as an off-site drive if it holds earlier unencrypted backups', async () => {
-    using drive = makeUsbDrive()
-    await start(undefined, undefined, patient)
-    await backups.keepIn(drive.path)
-    expect(backups.state().isOnOwnDisk).toBe(true)
-    drive.plugIn()
-    await backups.keepIn(drive.path)
-    expect(backups.state().isOnOwnDisk).toBe(false)
-    await backups.backUp('ines')
-    await backups.keepIn(undefined)
-    await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
-      data: { detail: coded.backup.holdsPlainBackups(drive.path) },
+      drive.plugIn()
+      now += minute
+      await backups.backUp('ines')
+      expect(backups.state()).toMatchObject({ problem: undefined, lastVerified: { folder: drive.path } })
     })
-  })
 
-  it.for(['checking', 'writing'])('gets no encrypted backup: %s', async step => {
-    using drive = makeUsbDrive()
-    drive.plugIn()
-    await start(undefined, undefined, patient)
-    const watcher = watch(drive.path)
-    void (step === 'writing' ? once(watcher, 'change') : until(({ task }) => task?.step === step)).then(
-      drive.pullOut,
+    it('is not offered as an empty folder to restore from', async () => {
+      using drive = makeUsbDrive()
+      drive.plugIn()
+      await start({ undone: undefined, restart: () => Promise.reject(new Error('not asked for')) })
+      await backups.keepIn(drive.path)
+      const restorer = backups.restorerFor('ines')
+      expect(await restorer.backups(undefined)).toEqual({ folder: drive.path, backups: [] })
+      drive.pullOut()
+      await expect(restorer.backups(undefined)).rejects.toMatchObject({
+        data: { detail: coded.backup.disconnected(drive.path) },
+      })
+      expect(await restorer.backups(home)).toEqual({ folder: home, backups: [] })
+    })
+
+    it.for(['.', 'not made yet'])(
+      'is refused as an off-site drive if it holds the backup folder: %s',
+      async name => {
+        using drive = makeUsbDrive()
+        drive.plugIn()
+        await start(undefined, undefined, patient)
+        const backupFolder = join(drive.path, name)
+        await backups.keepIn(backupFolder)
+        const before = readdirSync(drive.path)
+        await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
+          data: { detail: coded.backup.holdsBackupFolder(backupFolder) },
+        })
+        expect(readdirSync(drive.path)).toEqual(before)
+        expect(backups.state().stick).toBeUndefined()
+      },
     )
-    await expect(
-      backups.toStick(admin, { folder: drive.path }).finally(() => watcher.close()),
-    ).rejects.toMatchObject({
-      data: { detail: coded.backup.disconnected(drive.path) },
-    })
-    expect(readdirSync(drive.path)).toEqual([])
-    await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
-      data: { detail: coded.backup.noStick(drive.path) },
-    })
-    expect(backups.state().stick?.last).toBeUndefined()
 
-    drive.plugIn()
-    expect(backupsOn(drive.path)).toEqual([])
-    await backups.toStick(admin, { folder: drive.path })
-    expect(backupsOn(drive.path)).toHaveLength(1)
+    it('is distinguished from the internal disk, and refused as an off-site drive if it holds earlier unencrypted backups', async () => {
+      using drive = makeUsbDrive()
+      await start(undefined, undefined, patient)
+      await backups.keepIn(drive.path)
+      expect(backups.state().isOnOwnDisk).toBe(true)
+      drive.plugIn()
+      await backups.keepIn(drive.path)
+      expect(backups.state().isOnOwnDisk).toBe(false)
+      await backups.backUp('ines')
+      await backups.keepIn(undefined)
+      await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
+        data: { detail: coded.backup.holdsPlainBackups(drive.path) },
+      })
+    })
+
+    it.for(['checking', 'writing'])('gets no encrypted backup: %s', async step => {
+      using drive = makeUsbDrive()
+      drive.plugIn()
+      await start(undefined, undefined, patient)
+      const watcher = watch(drive.path)
+      void (step === 'writing' ? once(watcher, 'change') : until(({ task }) => task?.step === step)).then(
+        drive.pullOut,
+      )
+      await expect(
+        backups.toStick(admin, { folder: drive.path }).finally(() => watcher.close()),
+      ).rejects.toMatchObject({
+        data: { detail: coded.backup.disconnected(drive.path) },
+      })
+      expect(readdirSync(drive.path)).toEqual([])
+      await expect(backups.toStick(admin, { folder: drive.path })).rejects.toMatchObject({
+        data: { detail: coded.backup.noStick(drive.path) },
+      })
+      expect(backups.state().stick?.last).toBeUndefined()
+
+      drive.plugIn()
+      expect(backupsOn(drive.path)).toEqual([])
+      await backups.toStick(admin, { folder: drive.path })
+      expect(backupsOn(drive.path)).toHaveLength(1)
+    })
   })
-})

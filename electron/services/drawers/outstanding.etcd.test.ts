@@ -7,6 +7,7 @@ import { catalogues } from '#shared/languages/all'
 import { keyspace } from '../../data/keyspace'
 import { closeWith, openShift, sellFor, startDrawerVenue } from '../../tools/testing/drawer-venue'
 import { holdSeats, stepOn } from '../../tools/testing/goods-venue'
+import { soaking } from '../../tools/testing/seed'
 import { smallVenue } from '../../tools/testing/venue'
 import { placeOf } from '../selling'
 
@@ -131,11 +132,12 @@ it('lists a pending card payment only in its own shift, until that shift is clos
   await expect.poll(() => pendingIn(second)).toMatchObject([{ number: order.number }])
 })
 
-it('finds the day’s card payments behind a long run of steps that moved no money', async () => {
-  await using venue = await startDrawerVenue()
-  const { cashier } = await venue.start()
-  const shift = await openShift(cashier, 1, 0)
-  const order = await sellFor(cashier, 'card')
-  for (let n = 0; n < 500; n++) await cashier.orders.setNote({ ...stepOn(order), note: '', seen: '' })
-  expect(await cashier.drawers.toCount({ shift })).toMatchObject({ cardMachines: ['T01'] })
-})
+if (soaking)
+  it('finds the day’s card payments behind a long run of steps that moved no money', async () => {
+    await using venue = await startDrawerVenue()
+    const { cashier } = await venue.start()
+    const shift = await openShift(cashier, 1, 0)
+    const order = await sellFor(cashier, 'card')
+    for (let n = 0; n < 500; n++) await cashier.orders.setNote({ ...stepOn(order), note: '', seen: '' })
+    expect(await cashier.drawers.toCount({ shift })).toMatchObject({ cardMachines: ['T01'] })
+  })

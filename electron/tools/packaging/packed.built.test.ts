@@ -14,6 +14,7 @@ import { ensureBuilt } from '../testing/built'
 import { copyOldPackage, hasOldPackage } from '../testing/packages/old-package'
 import { linkAsVersion, offer } from '../testing/packages/releases'
 import { admin, ordinaryUser, ownFolder, patiently } from '../testing/packages/user'
+import { soaking } from '../testing/seed'
 import { cash, newSale, seats } from '../testing/terminal'
 import { openWindow } from '../testing/window'
 import { inProject } from './application'
@@ -77,59 +78,60 @@ describe.skipIf(!runtime)('the Linux packages (only with Electron, dpkg-deb, Xvf
     expect((await deb('-f', 'packed.deb', 'Version')).includes('for.tests')).toBe(isForTests(runtime))
   })
 
-  it.skipIf(!hasOldPackage)(
-    'update a 0.10.0 package, after which the user can sell, export and back up in the new window (not in a shallow clone)',
-    async () => {
-      await copyOldPackage(join(folder, 'old'))
-      const ada = await user('ada', join(folder, 'old', programName))
-      expect(await ada.ask('--version')).toBe('0.10.0')
-      const till = ada.start()
-      const { terminal } = await till.setUp()
-      await terminal.updates.lookIn({ source: thisRelease })
-      await terminal.updates.install({})
+  if (soaking)
+    it.skipIf(!hasOldPackage)(
+      'update a 0.10.0 package, after which the user can sell, export and back up in the new window (not in a shallow clone)',
+      async () => {
+        await copyOldPackage(join(folder, 'old'))
+        const ada = await user('ada', join(folder, 'old', programName))
+        expect(await ada.ask('--version')).toBe('0.10.0')
+        const till = ada.start()
+        const { terminal } = await till.setUp()
+        await terminal.updates.lookIn({ source: thisRelease })
+        await terminal.updates.install({})
 
-      const { page, commandLine, pageStatus } = await till.nextDesktop()
-      expect(commandLine).toContain(join(ada.dataDir, 'versions', version, 'desktop', programName))
-      // The renderer runs as an unprivileged user, with a system call filter, in its own namespace.
-      for (const line of [/^Uid:\t[1-9]/m, /^Seccomp:\t2$/m, /^NSpid:\t\d+\t\d+/m])
-        expect(pageStatus).toMatch(line)
+        const { page, commandLine, pageStatus } = await till.nextDesktop()
+        expect(commandLine).toContain(join(ada.dataDir, 'versions', version, 'desktop', programName))
+        // The renderer runs as an unprivileged user, with a system call filter, in its own namespace.
+        for (const line of [/^Uid:\t[1-9]/m, /^Seccomp:\t2$/m, /^NSpid:\t\d+\t\d+/m])
+          expect(pageStatus).toMatch(line)
 
-      const follow = (name: string) => page.getByRole('link', { name }).first().click()
-      await follow('Counter')
-      await page.getByRole('option', { name: /A Recital/ }).click()
-      await page.getByRole('heading', { level: 1, name: 'A Recital' }).waitFor()
-      await page.keyboard.press('F1')
-      await page.getByRole('button', { name: /Exact cash.*€40.00/ }).click()
-      await page.getByRole('status', { name: 'Last sale' }).getByText('T01-000001').waitFor()
+        const follow = (name: string) => page.getByRole('link', { name }).first().click()
+        await follow('Counter')
+        await page.getByRole('option', { name: /A Recital/ }).click()
+        await page.getByRole('heading', { level: 1, name: 'A Recital' }).waitFor()
+        await page.keyboard.press('F1')
+        await page.getByRole('button', { name: /Exact cash.*€40.00/ }).click()
+        await page.getByRole('status', { name: 'Last sale' }).getByText('T01-000001').waitFor()
 
-      await follow('Reports')
-      await page
-        .getByRole('navigation', { name: 'Reports' })
-        .getByRole('link', { name: 'Sales', exact: true })
-        .click()
-      await page.getByLabel('Group by').selectOption('Payment method')
-      await page.getByRole('row', { name: /Cash.*€40.00/ }).waitFor()
-      await page.getByRole('button', { name: 'Export' }).click()
-      await page.getByRole('menuitem', { name: 'Table as CSV' }).click()
-      const saved = await vi.waitFor(async () => {
-        const name = (await readdir(ada.home)).find(each => each.endsWith('.csv'))
-        if (name !== undefined) return join(ada.home, name)
-        await pressSave(display)
-        throw new Error('The save dialog has saved nothing.')
-      }, patiently)
-      await expect.poll(() => readFile(saved, 'utf8'), patiently).toMatch(/^Cash,1,40\.00/m)
+        await follow('Reports')
+        await page
+          .getByRole('navigation', { name: 'Reports' })
+          .getByRole('link', { name: 'Sales', exact: true })
+          .click()
+        await page.getByLabel('Group by').selectOption('Payment method')
+        await page.getByRole('row', { name: /Cash.*€40.00/ }).waitFor()
+        await page.getByRole('button', { name: 'Export' }).click()
+        await page.getByRole('menuitem', { name: 'Table as CSV' }).click()
+        const saved = await vi.waitFor(async () => {
+          const name = (await readdir(ada.home)).find(each => each.endsWith('.csv'))
+          if (name !== undefined) return join(ada.home, name)
+          await pressSave(display)
+          throw new Error('The save dialog has saved nothing.')
+        }, patiently)
+        await expect.poll(() => readFile(saved, 'utf8'), patiently).toMatch(/^Cash,1,40\.00/m)
 
-      await follow('Cluster')
-      await follow('Backups')
-      await page.getByRole('button', { name: 'Back up and verify now' }).click()
-      await page.getByRole('cell', { name: 'no errors' }).first().waitFor()
-      expect(JSON.parse((await ada.ask('audit', '--json')).split('\n').at(-1) ?? '')).toMatchObject({
-        ok: true,
-        orders: 1,
-      })
-      expect(await till.stop()).toBe(0)
-    },
-  )
+        await follow('Cluster')
+        await follow('Backups')
+        await page.getByRole('button', { name: 'Back up and verify now' }).click()
+        await page.getByRole('cell', { name: 'no errors' }).first().waitFor()
+        expect(JSON.parse((await ada.ask('audit', '--json')).split('\n').at(-1) ?? '')).toMatchObject({
+          ok: true,
+          orders: 1,
+        })
+        expect(await till.stop()).toBe(0)
+      },
+    )
 
   it('install an update from the window, restart into that version, and roll back when its folder is deleted', async () => {
     const bob = await user('bob')

@@ -18,6 +18,7 @@ import {
   startRestoringVenue,
   untilRecovered,
 } from '../../../tools/testing/restoring-venue'
+import { soaking } from '../../../tools/testing/seed'
 import { cash, inHundreds, newSale, seats } from '../../../tools/testing/terminal'
 import { ticketcdData } from '../../../tools/testing/ticketcd-data'
 import { smallVenue } from '../../../tools/testing/venue'
@@ -83,49 +84,51 @@ it('has every change exactly once after successive restores: a newer backup, an 
   expect(await missingAt(till)).toMatchObject(nothing)
 })
 
-it('resumes an interrupted recovery at another till or after another restore', async () => {
-  await using venue = await startRestoringVenue(400)
-  const north = await venue.start('north')
-  await (await venue.start('south')).stop()
-  const backup = await venue.backUp()
-  for (let n = 0; n < 300; n++) await sellFor(north.page, 'cash')
-  const before = await booksOf(venue)
-  await venue.replaceBy(backup)
-  const orders = (revision?: number) => venue.keys.range('order:', 'order;', { revision, countOnly: true })
-  while ((await orders()).count === 0);
-  // A snapshot simulates the node's disk at the moment of a power cut.
-  const cutShort = await venue.backUp()
-  await venue.replaceBy(backup)
-  await venue.recovered()
-  expect(await booksOf(venue)).toEqual(before)
+if (soaking)
+  it('resumes an interrupted recovery at another till or after another restore', async () => {
+    await using venue = await startRestoringVenue(400)
+    const north = await venue.start('north')
+    await (await venue.start('south')).stop()
+    const backup = await venue.backUp()
+    for (let n = 0; n < 300; n++) await sellFor(north.page, 'cash')
+    const before = await booksOf(venue)
+    await venue.replaceBy(backup)
+    const orders = (revision?: number) => venue.keys.range('order:', 'order;', { revision, countOnly: true })
+    while ((await orders()).count === 0);
+    // A snapshot simulates the node's disk at the moment of a power cut.
+    const cutShort = await venue.backUp()
+    await venue.replaceBy(backup)
+    await venue.recovered()
+    expect(await booksOf(venue)).toEqual(before)
 
-  await north.stop()
-  await venue.replaceBy(cutShort)
-  expect((await orders()).count).toBeLessThan(300)
-  await venue.start('south')
-  expect(await booksOf(venue)).toEqual(before)
-})
+    await north.stop()
+    await venue.replaceBy(cutShort)
+    expect((await orders()).count).toBeLessThan(300)
+    await venue.start('south')
+    expect(await booksOf(venue)).toEqual(before)
+  })
 
-it('recovers the sales and Z report of a lost computer, including those from before the other till started', async () => {
-  await using venue = await startRestoringVenue(2_100)
-  const gone = await venue.start('gone')
-  const basket = newSale()
-  await gone.page.selling.hold({ ...basket, wanted: seats(0) })
-  const backup = await venue.backUp()
-  const shift = await openShift(gone.page, 1, 10_00)
-  await gone.page.selling.commit({ ...basket, payments: cash(40_00) })
-  const south = await venue.start('south')
-  await closeWith(gone.page, shift, 50_00)
-  await openShift(gone.page, 1, 10_00)
-  const group = newSale()
-  for (const wanted of inHundreds(2_000)) await gone.page.selling.hold({ ...group, wanted })
-  await gone.page.selling.commit({ ...group, payments: cash(2_000 * smallVenue.floor.adultMinor) })
-  await gone.stop()
-  const before = await booksOf(venue)
-  await venue.restore(backup)
-  expect(await booksOf(venue)).toEqual(before)
-  await expect.poll(() => missingAt(south)).toMatchObject({ ...nothing, tills: [{ terminalId: 'T01' }] })
-})
+if (soaking)
+  it('recovers the sales and Z report of a lost computer, including those from before the other till started', async () => {
+    await using venue = await startRestoringVenue(2_100)
+    const gone = await venue.start('gone')
+    const basket = newSale()
+    await gone.page.selling.hold({ ...basket, wanted: seats(0) })
+    const backup = await venue.backUp()
+    const shift = await openShift(gone.page, 1, 10_00)
+    await gone.page.selling.commit({ ...basket, payments: cash(40_00) })
+    const south = await venue.start('south')
+    await closeWith(gone.page, shift, 50_00)
+    await openShift(gone.page, 1, 10_00)
+    const group = newSale()
+    for (const wanted of inHundreds(2_000)) await gone.page.selling.hold({ ...group, wanted })
+    await gone.page.selling.commit({ ...group, payments: cash(2_000 * smallVenue.floor.adultMinor) })
+    await gone.stop()
+    const before = await booksOf(venue)
+    await venue.restore(backup)
+    expect(await booksOf(venue)).toEqual(before)
+    await expect.poll(() => missingAt(south)).toMatchObject({ ...nothing, tills: [{ terminalId: 'T01' }] })
+  })
 
 it('undoes another program’s changes to the keys, and recovers a command’s changes made while no till was running', async () => {
   await using venue = await startRestoringVenue()
@@ -145,26 +148,27 @@ it('undoes another program’s changes to the keys, and recovers a command’s c
   expect(await venue.stored('claim:')).toEqual(claims)
 })
 
-it('lists an unrecoverable import once, and completes it when it is rerun', async () => {
-  await using venue = await startRestoringVenue()
-  const away = await venue.start('away')
-  await away.stop()
-  const backup = await venue.backUp()
-  await importAt(venue, away, 20)
-  const people = Object.keys(await venue.stored('user:'))
-  await venue.replaceBy(backup)
-  const south = await venue.start('south')
-  await importAt(venue, south, 5)
-  const orders = await venue.stored('order:')
+if (soaking)
+  it('lists an unrecoverable import once, and completes it when it is rerun', async () => {
+    await using venue = await startRestoringVenue()
+    const away = await venue.start('away')
+    await away.stop()
+    const backup = await venue.backUp()
+    await importAt(venue, away, 20)
+    const people = Object.keys(await venue.stored('user:'))
+    await venue.replaceBy(backup)
+    const south = await venue.start('south')
+    await importAt(venue, south, 5)
+    const orders = await venue.stored('order:')
 
-  await venue.start('away')
-  await expect.poll(() => missingAt(south), untilRecovered).toMatchObject({ sales: [], tills: [] })
-  const { conflicts } = await missingAt(south)
-  expect(conflicts.filter(({ topic }) => topic === 'import')).toMatchObject([{ name: 'TCD1' }])
-  expect(await venue.stored('order:')).toEqual(orders)
-  await importAt(venue, south, 20)
-  expect(Object.keys(await venue.stored('user:'))).toEqual(people)
-}, 180_000)
+    await venue.start('away')
+    await expect.poll(() => missingAt(south), untilRecovered).toMatchObject({ sales: [], tills: [] })
+    const { conflicts } = await missingAt(south)
+    expect(conflicts.filter(({ topic }) => topic === 'import')).toMatchObject([{ name: 'TCD1' }])
+    expect(await venue.stored('order:')).toEqual(orders)
+    await importAt(venue, south, 20)
+    expect(Object.keys(await venue.stored('user:'))).toEqual(people)
+  }, 180_000)
 
 it('recovers the sales of a till that has lost its change journal', async () => {
   await using venue = await startRestoringVenue()
@@ -233,23 +237,24 @@ it('recovers a parked basket, unless it has since been recalled', async () => {
   expect(kvs.map(({ key }) => key)).toEqual([keyspace.basket.key('T01', waiting)])
 })
 
-it('ends a running till’s basket that is not in the backup, and releases a backed-up basket that has since ended', async () => {
-  await using venue = await startRestoringVenue()
-  const { page } = await venue.start('north')
-  // The recovery waits for a till that is off. That takes longer than a call is willing to wait for the recovery.
-  await (await venue.start('south')).stop()
-  const without = await venue.backUp()
-  await page.selling.hold({ ...newSale(), wanted: seats(1) })
-  const withBasket = await venue.backUp()
-  async function shown() {
-    for await (const item of await page.selling.baskets({})) return item
-    return undefined
-  }
-  expect(await shown()).toMatchObject({ value: { baskets: [{ lines: [{ slot: 1 }] }] } })
+if (soaking)
+  it('ends a running till’s basket that is not in the backup, and releases a backed-up basket that has since ended', async () => {
+    await using venue = await startRestoringVenue()
+    const { page } = await venue.start('north')
+    // The recovery waits for a till that is off. That takes longer than a call is willing to wait for the recovery.
+    await (await venue.start('south')).stop()
+    const without = await venue.backUp()
+    await page.selling.hold({ ...newSale(), wanted: seats(1) })
+    const withBasket = await venue.backUp()
+    async function shown() {
+      for await (const item of await page.selling.baskets({})) return item
+      return undefined
+    }
+    expect(await shown()).toMatchObject({ value: { baskets: [{ lines: [{ slot: 1 }] }] } })
 
-  await venue.restore(without)
-  await expect.poll(shown).toMatchObject({ value: { baskets: [] } })
-  await page.selling.hold({ ...newSale(), wanted: seats(1) })
-  await venue.restore(withBasket)
-  await expect.poll(async () => (await venue.keys.range('claim:', 'claim;')).count).toBe(0)
-})
+    await venue.restore(without)
+    await expect.poll(shown).toMatchObject({ value: { baskets: [] } })
+    await page.selling.hold({ ...newSale(), wanted: seats(1) })
+    await venue.restore(withBasket)
+    await expect.poll(async () => (await venue.keys.range('claim:', 'claim;')).count).toBe(0)
+  })

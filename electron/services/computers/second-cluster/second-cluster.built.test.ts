@@ -93,28 +93,32 @@ describe.skipIf(!mayMakeNetworks())(
         expect(await office.command('audit')).toMatchObject({ ok: true, orders: 7 })
       })
 
-    it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
-      using site = new Site()
-      const [office] = await Promise.all([openVenueAt(site.add('office')), openVenueAt(site.add('stranger'))])
-      const foyer = await site.join('foyer', office)
-      const [backup, id] = [await site.backUp(office), await foyer.id()]
-      await foyer.shutDown()
-      await office.asAdmin(page => page.computers.replace({ id }))
-      await rm(join(foyer.dataDir, 'access.json'))
-      const intruders = await Promise.all([foyer, site.add('thief')].map(one => restoreOn(one, backup)))
-      for (const intruder of intruders) {
-        const { password } = await intruder.command<{ password: string }>('new-password')
-        await intruder.switchOn('--nodes', '1')
-        await intruder.hearsSecondCluster()
-        await (await intruder.page()).standstill.chooseCluster({ ...admin, password, keep: 'this' })
-        await until('it sells', async () => (await intruder.status()).phase === 'selling')
-      }
+    if (soaking)
+      it('is ignored if it is a stranger, a stolen backup or a revoked computer', async () => {
+        using site = new Site()
+        const [office] = await Promise.all([
+          openVenueAt(site.add('office')),
+          openVenueAt(site.add('stranger')),
+        ])
+        const foyer = await site.join('foyer', office)
+        const [backup, id] = [await site.backUp(office), await foyer.id()]
+        await foyer.shutDown()
+        await office.asAdmin(page => page.computers.replace({ id }))
+        await rm(join(foyer.dataDir, 'access.json'))
+        const intruders = await Promise.all([foyer, site.add('thief')].map(one => restoreOn(one, backup)))
+        for (const intruder of intruders) {
+          const { password } = await intruder.command<{ password: string }>('new-password')
+          await intruder.switchOn('--nodes', '1')
+          await intruder.hearsSecondCluster()
+          await (await intruder.page()).standstill.chooseCluster({ ...admin, password, keep: 'this' })
+          await until('it sells', async () => (await intruder.status()).phase === 'selling')
+        }
 
-      await office.shutDown()
-      await office.switchOn()
-      await office.sell()
-      await pause(3_000)
-      expect(await office.secondCluster()).toBeUndefined()
-    })
+        await office.shutDown()
+        await office.switchOn()
+        await office.sell()
+        await pause(3_000)
+        expect(await office.secondCluster()).toBeUndefined()
+      })
   },
 )

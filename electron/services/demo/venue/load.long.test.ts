@@ -5,6 +5,7 @@ import type { Connection, KeyValue } from '../../../cluster/etcd/model'
 import { put } from '../../../cluster/etcd/txn'
 import { keyspace, problemWith } from '../../../data/keyspace'
 import { quietLog as log } from '../../../tools/testing/log'
+import { soaking } from '../../../tools/testing/seed'
 import { workerCluster } from '../../../tools/testing/worker-cluster'
 import { passwordFits } from '../../users/passwords'
 import { buildDemo } from './build'
@@ -68,46 +69,50 @@ describe('loading the demo', () => {
     expect(await everything(connection)).toMatchObject([{ key, value: '{"v":1}', version: 1 }])
   })
 
-  it('completes an interrupted load using its original start time, and allows no sign-in until then', async () => {
-    const cluster = await workerCluster()
-    const first = cluster.connection()
-    let sentences = 0
-    const cut = loadDemo({
-      connection: first,
-      now,
-      seed: 1,
-      log,
-      onProgress() {
-        sentences++
-        if (sentences === 60) first.close()
-      },
+  if (soaking)
+    it('completes an interrupted load using its original start time, and allows no sign-in until then', async () => {
+      const cluster = await workerCluster()
+      const first = cluster.connection()
+      let sentences = 0
+      const cut = loadDemo({
+        connection: first,
+        now,
+        seed: 1,
+        log,
+        onProgress() {
+          sentences++
+          if (sentences === 60) first.close()
+        },
+      })
+      await expect(cut).rejects.toMatchObject({ name: 'ClusterFailure', reason: 'closed' })
+
+      const connection = cluster.connection(first.namespace)
+      expect((await connection.range('user:', 'user;')).count).toBe(0)
+      const before = (await everything(connection)).length
+      expect(before).toBeGreaterThan(7_000)
+
+      expect(await loadDemo({ connection, now: now + 86_400_000, seed: 2, log })).toMatchObject({
+        outcome: 'loaded',
+      })
+      const kvs = await everything(connection)
+      expect(withoutPeople(kvs)).toEqual(
+        sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })),
+      )
+      expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
     })
-    await expect(cut).rejects.toMatchObject({ name: 'ClusterFailure', reason: 'closed' })
 
-    const connection = cluster.connection(first.namespace)
-    expect((await connection.range('user:', 'user;')).count).toBe(0)
-    const before = (await everything(connection)).length
-    expect(before).toBeGreaterThan(7_000)
-
-    expect(await loadDemo({ connection, now: now + 86_400_000, seed: 2, log })).toMatchObject({
-      outcome: 'loaded',
+  if (soaking)
+    it('creates a single demo when two terminals load it concurrently', async () => {
+      const cluster = await workerCluster()
+      const one = cluster.connection()
+      const other = cluster.connection(one.namespace)
+      const outcomes = await Promise.all([
+        loadDemo({ connection: one, now, seed: 1, log }),
+        loadDemo({ connection: other, now: now + 5_000, seed: 2, log }),
+      ])
+      expect(outcomes.map(({ outcome }) => outcome)).toEqual(['loaded', 'loaded'])
+      const kvs = await everything(one)
+      expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
+      expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(309)
     })
-    const kvs = await everything(connection)
-    expect(withoutPeople(kvs)).toEqual(sorted(await buildDemo({ seed: 1, now: new Date(now).toISOString() })))
-    expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
-  })
-
-  it('creates a single demo when two terminals load it concurrently', async () => {
-    const cluster = await workerCluster()
-    const one = cluster.connection()
-    const other = cluster.connection(one.namespace)
-    const outcomes = await Promise.all([
-      loadDemo({ connection: one, now, seed: 1, log }),
-      loadDemo({ connection: other, now: now + 5_000, seed: 2, log }),
-    ])
-    expect(outcomes.map(({ outcome }) => outcome)).toEqual(['loaded', 'loaded'])
-    const kvs = await everything(one)
-    expect(kvs.filter(({ key, version }) => version > 1 && key !== 'config:demo')).toEqual([])
-    expect(kvs.filter(({ key }) => key.startsWith('user:')).length).toBe(309)
-  })
 })

@@ -12,6 +12,7 @@ import {
 import { answerOf } from '../../../../tools/testing/cli'
 import type { Importing } from '../../../../tools/testing/importing'
 import { openOldSystem } from '../../../../tools/testing/old-system'
+import { soaking } from '../../../../tools/testing/seed'
 import { startTerminal } from '../../../../tools/testing/terminal'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 import { openSmallVenue } from '../../../../tools/testing/venue'
@@ -37,7 +38,7 @@ async function changeOrders(seed: number) {
   expect(window.sold.filter(({ order }) => order.steps).length).toBeGreaterThan(1)
 }
 
-it.each([1, 2, 3, 5, 6, 8])(
+it.each(soaking ? [1, 2, 3, 5, 6, 8] : [1])(
   'neither the last file nor the venue’s own export undoes changes made here (seed %i)',
   async seed => {
     await openSmallVenue(venue.foyer.keys)

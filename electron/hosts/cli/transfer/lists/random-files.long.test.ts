@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { answerOf } from '../../../../tools/testing/cli'
 import type { Importing } from '../../../../tools/testing/importing'
 import { openOldSystem } from '../../../../tools/testing/old-system'
+import { soaking } from '../../../../tools/testing/seed'
 import { ticketImportsForEachTest } from '../../../../tools/testing/ticket-imports'
 import { openSmallVenue } from '../../../../tools/testing/venue'
 
@@ -56,7 +57,7 @@ async function follow(
   }
 }
 
-const seeds = [1, 2, 3, 14, 19, 34]
+const seeds = soaking ? [1, 2, 3, 14, 19, 34] : [1]
 
 it.each(seeds)('applies full lists of orders (seed %i)', seed => {
   const old = openOldSystem(seed)

@@ -56,7 +56,9 @@ describe('a chaos test', () => {
 
   it('catches an engine that sells a seat twice', { timeout: shortMs }, async () => {
     const brief = { leastMs: 4_000, orders: 20, terminals: 2, faults: ['connections cut'] }
-    expect(await hunt('no-slot-compare', seed, brief)).toMatchObject({ caught: true })
+    // The mutant only shows when two tills take a seat at the same moment, so they do nothing else and never pause.
+    const racing = { operations: ['sell at once'], thinkMs: 0 }
+    expect(await hunt('no-slot-compare', seed, { ...brief, ...racing })).toMatchObject({ caught: true })
   })
 
   // These tests are slow, so they run only in the soak. They are in this file because chaos tests must not run in

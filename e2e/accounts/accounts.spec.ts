@@ -8,13 +8,13 @@ import {
 import { expectAccessible } from '../drivers/accessible'
 import { secondLine } from '../drivers/second-line'
 import { expect, test } from '../fixtures'
-import { byTouch } from '../hosts'
+import { byTouch, inSoak } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 import { demoPassword } from '../pages/sign-in-page'
 
 test(
   'on a phone, a customer views their codes, reloads, joins a waiting list and signs back in',
-  byTouch(),
+  byTouch(inSoak),
   async ({ startTill }) => {
     test.skip(!hasMailServers, needsMailServers)
     await using server = await startMailServer()

@@ -18,7 +18,7 @@ const desktopInSoak = onlyIn('desktop', reason, inSoak)
 
 test(
   'the till running the nodes prompts before closing its last window, and remembers the window position',
-  desktop,
+  desktopInSoak,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1, endsWithLastWindow: true })
     const counter = await openCounter(till)
@@ -232,7 +232,7 @@ test(
 
 test(
   'a page killed in the middle of a sale reloads and reports that the sale went through',
-  desktop,
+  desktopInSoak,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
     const own = await startTill({ endpoints: [line.proxy.address] })

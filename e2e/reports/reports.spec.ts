@@ -25,45 +25,47 @@ test('a counter sale appears live in the overview', mainJourney, async ({ till, 
   await manager.page.close()
 })
 
-test('the overview compares with last year, remembers a chosen comparison and leads to the debts', async ({
-  till,
-}) => {
-  const { page } = await openCounter(till, 'manager')
-  await new ReportsPage(page).open()
-  await expect(page.getByRole('combobox', { name: 'Period' })).toHaveValue('week')
-  await expect(page.getByRole('combobox', { name: 'Comparison' })).toHaveValue('last-year')
-  await expect(page.getByText(/ 20\d\d, up to \d\d:\d\d$/)).toBeVisible()
+test(
+  'the overview compares with last year, remembers a chosen comparison and leads to the debts',
+  inSoak,
+  async ({ till }) => {
+    const { page } = await openCounter(till, 'manager')
+    await new ReportsPage(page).open()
+    await expect(page.getByRole('combobox', { name: 'Period' })).toHaveValue('week')
+    await expect(page.getByRole('combobox', { name: 'Comparison' })).toHaveValue('last-year')
+    await expect(page.getByText(/ 20\d\d, up to \d\d:\d\d$/)).toBeVisible()
 
-  const rows = page.getByRole('region', { name: /^Next six weeks/ }).locator('tbody tr')
-  await expect(rows.first()).toContainText(/\d+ points behind/)
-  const name = await rows.first().getByRole('link').innerText()
-  const weakest = rows.filter({ has: page.getByRole('link', { name, exact: true }) }).first()
-  await weakest.getByRole('button').click()
-  await page.getByRole('button', { name: 'Clear: Earlier production' }).click()
-  await expect(weakest).not.toContainText('behind')
-  await page.reload()
-  await weakest.getByRole('button', { name: 'Choose a production' }).click()
-  await page.getByRole('button', { name: 'Use the suggestion' }).click()
-  await expect(weakest).toContainText('behind')
-  await page.keyboard.press('Escape')
-  await weakest.getByRole('link').click()
-  await expect(page.getByRole('combobox', { name: 'Production', exact: true })).toHaveValue(
-    new RegExp(`^${name}`),
-  )
+    const rows = page.getByRole('region', { name: /^Next six weeks/ }).locator('tbody tr')
+    await expect(rows.first()).toContainText(/\d+ points behind/)
+    const name = await rows.first().getByRole('link').innerText()
+    const weakest = rows.filter({ has: page.getByRole('link', { name, exact: true }) }).first()
+    await weakest.getByRole('button').click()
+    await page.getByRole('button', { name: 'Clear: Earlier production' }).click()
+    await expect(weakest).not.toContainText('behind')
+    await page.reload()
+    await weakest.getByRole('button', { name: 'Choose a production' }).click()
+    await page.getByRole('button', { name: 'Use the suggestion' }).click()
+    await expect(weakest).toContainText('behind')
+    await page.keyboard.press('Escape')
+    await weakest.getByRole('link').click()
+    await expect(page.getByRole('combobox', { name: 'Production', exact: true })).toHaveValue(
+      new RegExp(`^${name}`),
+    )
 
-  await page.goBack()
-  await page.getByRole('link', { name: 'See who owes money' }).click()
-  const reports = new ReportsPage(page)
-  await expect(reports.row('Ardglen School')).toContainText('Invoice')
-  expect(await reports.figure('Amount owed')).toBeGreaterThan(await reports.figure('Overdue'))
-  expect(await readFile(await reports.export('Table as CSV'), 'utf8')).toMatch(
-    /,Ardglen School,Invoice,F\d\d-I000001,[\d-]{10},\d+,([\d.]+),\1\r?\n/,
-  )
-  await reports.row('Ardglen School').click()
-  await expect(page).toHaveURL(/#\/orders\/./)
-  await expect(page.getByText('Ardglen School').first()).toBeVisible()
-  await page.close()
-})
+    await page.goBack()
+    await page.getByRole('link', { name: 'See who owes money' }).click()
+    const reports = new ReportsPage(page)
+    await expect(reports.row('Ardglen School')).toContainText('Invoice')
+    expect(await reports.figure('Amount owed')).toBeGreaterThan(await reports.figure('Overdue'))
+    expect(await readFile(await reports.export('Table as CSV'), 'utf8')).toMatch(
+      /,Ardglen School,Invoice,F\d\d-I000001,[\d-]{10},\d+,([\d.]+),\1\r?\n/,
+    )
+    await reports.row('Ardglen School').click()
+    await expect(page).toHaveURL(/#\/orders\/./)
+    await expect(page.getByText('Ardglen School').first()).toBeVisible()
+    await page.close()
+  },
+)
 
 test(
   'a row opens its details by mouse and by keyboard, and the URL reflects the choice',

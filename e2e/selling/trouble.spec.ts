@@ -19,37 +19,37 @@ async function openRow(counter: CounterPage, row: string): Promise<number[]> {
   return counter.freeSeats()
 }
 
-test('when another till has just taken a seat, the counter shows which seat and who has it, and one key takes the nearest', async ({
-  counter: north,
-  till,
-  startTill,
-}) => {
-  await using line = await brokenLine(till.endpoints)
-  const southTill = await startTill({ endpoints: [line.proxy.address] })
-  const south = await openCounter(southTill)
-  const row = 'Balcony, row R'
-  const free = await openRow(south, row)
-  await openRow(north, row)
-  const wanted = free.find(seat => free.includes(seat + 1)) ?? 0
+test(
+  'when another till has just taken a seat, the counter shows which seat and who has it, and one key takes the nearest',
+  inSoak,
+  async ({ counter: north, till, startTill }) => {
+    await using line = await brokenLine(till.endpoints)
+    const southTill = await startTill({ endpoints: [line.proxy.address] })
+    const south = await openCounter(southTill)
+    const row = 'Balcony, row R'
+    const free = await openRow(south, row)
+    await openRow(north, row)
+    const wanted = free.find(seat => free.includes(seat + 1)) ?? 0
 
-  await raceForSeat(line, north, south, wanted)
+    await raceForSeat(line, north, south, wanted)
 
-  await expect(south.notice).toContainText(`Row R, seat ${wanted} is held by T01 (Nora Keane).`)
-  await expect(south.notice).toContainText('Nearest available:')
-  const alternatives = south.notice.getByRole('button', { name: /^Take [A-Z]+ \d+/ })
-  await expect(alternatives).toHaveCount(3)
-  await expect(south.basket).toContainText('The basket is empty')
-  await expectAccessible(south.page)
+    await expect(south.notice).toContainText(`Row R, seat ${wanted} is held by T01 (Nora Keane).`)
+    await expect(south.notice).toContainText('Nearest available:')
+    const alternatives = south.notice.getByRole('button', { name: /^Take [A-Z]+ \d+/ })
+    await expect(alternatives).toHaveCount(3)
+    await expect(south.basket).toContainText('The basket is empty')
+    await expectAccessible(south.page)
 
-  const nearest = /Take ([A-Z]+) (\d+)/.exec((await alternatives.first().textContent()) ?? '')
-  const keys = countKeys(south.page)
-  await keys.press('Enter')
-  await expect(south.basket).toContainText(`Row ${nearest?.[1]}, seat ${nearest?.[2]}`)
-  expect(keys.pressed).toBe(1)
-  await expect(south.notice).toBeHidden()
-  await expect(north.basket).toContainText(`Row R, seat ${wanted}`)
-  await north.empty()
-})
+    const nearest = /Take ([A-Z]+) (\d+)/.exec((await alternatives.first().textContent()) ?? '')
+    const keys = countKeys(south.page)
+    await keys.press('Enter')
+    await expect(south.basket).toContainText(`Row ${nearest?.[1]}, seat ${nearest?.[2]}`)
+    expect(keys.pressed).toBe(1)
+    await expect(south.notice).toBeHidden()
+    await expect(north.basket).toContainText(`Row R, seat ${wanted}`)
+    await north.empty()
+  },
+)
 
 test(
   'one key renews an expired hold, reporting any seat that has since been taken and holding the rest',

@@ -20,27 +20,28 @@ async function sellAndOpen(counter: CounterPage, count: number): Promise<OrdersP
   return orders
 }
 
-test('a cashier refunds one of four tickets with a supervisor’s PIN, in six keys and a click', async ({
-  counter,
-  till,
-}) => {
-  await setPin(till, pin)
-  const { page } = counter
-  const orders = await sellAndOpen(counter, 4)
-  await page.keyboard.press('Alt+r')
-  await expect(orders.acts).toContainText('Tick the tickets on the left')
-  await page
-    .getByRole('checkbox', { name: /^Select Floor/ })
-    .first()
-    .click()
-  await expect(orders.confirm).toContainText('Refund €16.00 in cash')
-  // The digits go to the PIN field although the focus is on the ticket.
-  for (const digit of pin) await page.keyboard.press(digit)
-  await expectAccessible(page)
-  await page.keyboard.press('Enter')
-  await expect(orders.acts.getByRole('status')).toContainText('Give the customer €16.00 from the drawer.')
-  await expect(orders.timeline).toContainText('approved by Aoife Sexton')
-})
+test(
+  'a cashier refunds one of four tickets with a supervisor’s PIN, in six keys and a click',
+  inSoak,
+  async ({ counter, till }) => {
+    await setPin(till, pin)
+    const { page } = counter
+    const orders = await sellAndOpen(counter, 4)
+    await page.keyboard.press('Alt+r')
+    await expect(orders.acts).toContainText('Tick the tickets on the left')
+    await page
+      .getByRole('checkbox', { name: /^Select Floor/ })
+      .first()
+      .click()
+    await expect(orders.confirm).toContainText('Refund €16.00 in cash')
+    // The digits go to the PIN field although the focus is on the ticket.
+    for (const digit of pin) await page.keyboard.press(digit)
+    await expectAccessible(page)
+    await page.keyboard.press('Enter')
+    await expect(orders.acts.getByRole('status')).toContainText('Give the customer €16.00 from the drawer.')
+    await expect(orders.timeline).toContainText('approved by Aoife Sexton')
+  },
+)
 
 test(
   'one approval covers all comps in a sale, and a carer’s ticket needs none',

@@ -63,35 +63,36 @@ describe.skipIf(!mayMakeNetworks())('invited tills (needs network namespaces)', 
     ['when an admin chooses', 'on'],
     ['automatically if it cannot be heard', 'off'],
   ] as const
-  it.each(soaking ? returns : returns.slice(0, 1))(
-    'restore their own backup while signing in is impossible, and the old computer joins them %s',
-    async (_, discovery) => {
-      using site = new Site()
-      const office = await openVenueAt(site.add('office'))
-      const hatch = await site.join('hatch', office, [])
-      await hatch.command('backup', join(site.folder, 'backup.db'))
-      await hatch.sell()
-      await hatch.shutDown()
-      await office.sell(1)
-      office.cutPower()
-      await hatch.switchOn('--nodes', '1')
-      await hatch.sees('whom to switch on', ({ stop }) => stop?.is === 'switch-on')
-      const { standstill, rescue } = await hatch.page()
-      await standstill.unlock(admin)
-      await rescue.restore({ folder: site.folder, name: 'backup.db' })
-      await hatch.sell()
-      office.discovery = discovery
-      await office.switchOn()
-      if (discovery === 'on') {
-        expect(await office.hearsSecondCluster()).toMatchObject({ isStopped: true })
-        await hatch.hearsSecondCluster()
-        await (await hatch.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
-      }
-      await expect.poll(() => lackedAt(hatch, office), { timeout: 90_000 }).toEqual([])
-      await office.sell()
-      expect(await hatch.command('audit')).toMatchObject({ ok: true, orders: 6 })
-    },
-  )
+  if (soaking)
+    it.each(returns)(
+      'restore their own backup while signing in is impossible, and the old computer joins them %s',
+      async (_, discovery) => {
+        using site = new Site()
+        const office = await openVenueAt(site.add('office'))
+        const hatch = await site.join('hatch', office, [])
+        await hatch.command('backup', join(site.folder, 'backup.db'))
+        await hatch.sell()
+        await hatch.shutDown()
+        await office.sell(1)
+        office.cutPower()
+        await hatch.switchOn('--nodes', '1')
+        await hatch.sees('whom to switch on', ({ stop }) => stop?.is === 'switch-on')
+        const { standstill, rescue } = await hatch.page()
+        await standstill.unlock(admin)
+        await rescue.restore({ folder: site.folder, name: 'backup.db' })
+        await hatch.sell()
+        office.discovery = discovery
+        await office.switchOn()
+        if (discovery === 'on') {
+          expect(await office.hearsSecondCluster()).toMatchObject({ isStopped: true })
+          await hatch.hearsSecondCluster()
+          await (await hatch.page()).standstill.chooseCluster({ ...admin, keep: 'this' })
+        }
+        await expect.poll(() => lackedAt(hatch, office), { timeout: 90_000 }).toEqual([])
+        await office.sell()
+        expect(await hatch.command('audit')).toMatchObject({ ok: true, orders: 6 })
+      },
+    )
 
   if (soaking)
     it('stay separate from another venue that gets their addresses, and are replaced in one step', async () => {

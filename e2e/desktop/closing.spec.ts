@@ -13,12 +13,11 @@ import { CounterPage, openCounter } from '../pages/counter-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const reason = 'a browser closes and reloads its own windows'
-const desktop = onlyIn('desktop', reason)
-const desktopInSoak = onlyIn('desktop', reason, inSoak)
+const desktop = onlyIn('desktop', reason, inSoak)
 
 test(
   'the till running the nodes prompts before closing its last window, and remembers the window position',
-  desktopInSoak,
+  desktop,
   async ({ startTill }) => {
     const till = await startTill({ demo: true, nodes: 1, endsWithLastWindow: true })
     const counter = await openCounter(till)
@@ -83,7 +82,7 @@ test(
 
 test(
   'Cmd+Q and the Dock prompt before quitting, even in the background, but a signal never does',
-  desktopInSoak,
+  desktop,
   async ({ startTill }) => {
     const till = await startTill({ nodes: 1, endsWithLastWindow: true })
     const page = await till.openWindow()
@@ -109,24 +108,20 @@ test(
   },
 )
 
-test(
-  'a system shutdown does not wait for the prompt to be answered',
-  desktopInSoak,
-  async ({ startTill }) => {
-    const page = await (await startTill({ nodes: 1, endsWithLastWindow: true })).openWindow()
-    await expect(page.getByRole('button', { name: 'Restore a backup…' })).toBeVisible()
-    const app = appOf(page)
-    const exit = exitOf(app)
-    await inMain(app, ({ app }) => app.quit())
-    await expect(page.getByRole('button', { name: 'Keep it open' })).toBeVisible()
-    await inMain(app, ({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')))
-    expect(await exit).toBe(0)
-  },
-)
+test('a system shutdown does not wait for the prompt to be answered', desktop, async ({ startTill }) => {
+  const page = await (await startTill({ nodes: 1, endsWithLastWindow: true })).openWindow()
+  await expect(page.getByRole('button', { name: 'Restore a backup…' })).toBeVisible()
+  const app = appOf(page)
+  const exit = exitOf(app)
+  await inMain(app, ({ app }) => app.quit())
+  await expect(page.getByRole('button', { name: 'Keep it open' })).toBeVisible()
+  await inMain(app, ({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')))
+  expect(await exit).toBe(0)
+})
 
 test(
   'the kiosk quits when its window closes, and prompts first if other tills depend on it',
-  desktopInSoak,
+  desktop,
   async ({ startTill }) => {
     const foyer = await startTill({ nodes: 1, demo: true, isWindow: true, endsWithLastWindow: true })
     const page = await foyer.openWindow()
@@ -153,7 +148,7 @@ test(
 
 test(
   'closing a window reveals an unsaved customer note and asks for confirmation',
-  desktopInSoak,
+  desktop,
   async ({ counter }) => {
     const { page } = counter
     const dialogs = await systemDialogs(appOf(page))
@@ -187,7 +182,7 @@ test(
 
 test(
   'an unsaved seating plan triggers a prompt on close, and survives a shutdown',
-  desktopInSoak,
+  desktop,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
     const options = { endpoints: [line.proxy.address], dataDir: await testFolder('till-') }
@@ -232,7 +227,7 @@ test(
 
 test(
   'a page killed in the middle of a sale reloads and reports that the sale went through',
-  desktopInSoak,
+  desktop,
   async ({ till, startTill }) => {
     await using line = await brokenLine(till.endpoints)
     const own = await startTill({ endpoints: [line.proxy.address] })

@@ -67,10 +67,11 @@ test(
       const got = await inMain(
         app,
         async ({ WebContentsView }, preload) => {
-          const { webContents: other } = new WebContentsView({ webPreferences: { preload, sandbox: true } })
-          await other.loadURL('app://other/').catch(() => {})
+          // The view must stay referenced until the end, because collecting it destroys its page.
+          const view = new WebContentsView({ webPreferences: { preload, sandbox: true } })
+          await view.webContents.loadURL('app://other/').catch(() => {})
           // The host responds in order, so a port would arrive before the response to the PDF request.
-          const got = await other.executeJavaScript(`(async () => {
+          const got = await view.webContents.executeJavaScript(`(async () => {
         let ports = 0
         addEventListener('message', () => ports++)
         ticketcd.requestPort()
@@ -78,7 +79,7 @@ test(
         await new Promise(resolve => setTimeout(resolve, 100))
         return [ports, typeof pdf]
       })()`)
-          other.close()
+          view.webContents.close()
           return got
         },
         preload,

@@ -10,7 +10,7 @@ import { listedOrder } from '#shared/door/listed-order'
 import { amountOf, totalOf, turnoverMinor } from '#shared/drawers/figures'
 import type { Posting } from '#shared/drawers/posting'
 import { withEntries } from '#shared/orders/entries/index'
-import { type AddedTax, addedTaxesIn, taxable } from '#shared/orders/extras'
+import { type AddedTax, addedTaxesIn, addedTaxMinor, taxable } from '#shared/orders/extras'
 import { netRefunds } from '#shared/orders/gift-credit'
 import type { Order } from '#shared/orders/order'
 import { isSamePlace, keptLines } from '#shared/orders/order-rules'
@@ -606,6 +606,8 @@ function holdingsOf(stored: Order) {
     order.totalMinor,
     order.payments.map(one => [one.method, one.amountMinor, one.status]),
     lines.map(line => [line.eventId, line.eventStart, line.priceMinor, line.offMinor, kept.includes(line)]),
+    // Added tax is rounded once per sale, so two runs may return tickets of the same price that cost a cent apart.
+    lines.map(line => kept.includes(line) || addedTaxMinor([line])),
   ]
 }
 

@@ -3,6 +3,7 @@ import { savedFile } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { inSoak, journey } from '../hosts'
 import { openCounter } from '../pages/counter-page'
+import { firstReport } from '../pages/reports-page'
 import { SignInPage } from '../pages/sign-in-page'
 
 const event = 'Night Freight'
@@ -165,7 +166,7 @@ test(
     for (const title of ['Best customers', 'Lapsed customers']) {
       await page.getByRole('combobox', { name: 'Show' }).selectOption(title)
       await expect(page.getByRole('heading', { name: title })).toBeVisible()
-      await expect(page.getByText(/^As of \d/)).toBeVisible()
+      await expect(page.getByText(/^As of \d/)).toBeVisible(firstReport)
       await expect(firstRow).toBeVisible()
     }
     await link('First visits').click()

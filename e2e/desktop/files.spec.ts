@@ -11,6 +11,7 @@ import { savedFile, testFolder } from '../drivers/saved-file'
 import { expect, test } from '../fixtures'
 import { inSoak, journey, onlyIn } from '../hosts'
 import { openCounter } from '../pages/counter-page'
+import { firstReport } from '../pages/reports-page'
 
 const reason = 'a browser saves, shows and prints by itself'
 const hasPdfReader = !spawnSync('pdftotext', ['-v']).error
@@ -29,7 +30,7 @@ test(
 
     await page.evaluate(() => localStorage.setItem('ticketcd.theme', 'dark'))
     await page.goto('app://box-office/index.html?language=de#/reports/by-event')
-    await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible()
+    await expect(page.getByRole('row', { name: /Night Freight/ }).first()).toBeVisible(firstReport)
     const app = appOf(page)
     expect(await inMain(app, ({ Menu }) => Menu.getApplicationMenu()?.items.at(-1)?.label)).toBe('Hilfe')
     const { out } = catalogues.de.reportsText

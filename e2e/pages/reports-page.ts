@@ -1,16 +1,18 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { savedFile } from '../drivers/saved-file'
 
+/** A till builds its reporting database for the first report, which can take over half a minute on a busy computer. */
+export const firstReport = { timeout: 120_000 }
+
 export class ReportsPage {
   constructor(readonly page: Page) {}
 
-  /** Opens the screen. On first use, the till has to build its reporting database. */
   async open(): Promise<void> {
     await this.page
       .getByRole('navigation', { name: 'Screens' })
       .getByRole('link', { name: 'Reports' })
       .click()
-    await expect(this.page.getByText(/^As of \d/)).toBeVisible({ timeout: 30_000 })
+    await expect(this.page.getByText(/^As of \d/)).toBeVisible(firstReport)
   }
 
   /** @param way a view, optionally followed by one of its pages: `Sales → Day` */

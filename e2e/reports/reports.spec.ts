@@ -14,7 +14,6 @@ test('a counter sale appears live in the overview', mainJourney, async ({ till, 
   const manager = await openCounter(till, 'manager')
   const reports = new ReportsPage(manager.page)
   await reports.open()
-  await expect(manager.page.getByText(/^As of/)).toBeVisible()
   const before = await reports.figure('Tickets')
 
   await counter.openEvent('Night Freight')

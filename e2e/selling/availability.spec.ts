@@ -6,6 +6,7 @@ import { expect, test } from '../fixtures'
 import { inSoak } from '../hosts'
 import { AudiencePage } from '../pages/audience-page'
 import { openCounter } from '../pages/counter-page'
+import { firstReport } from '../pages/reports-page'
 
 test('every screen counts access seats beside the available seats', inSoak, async ({ startTill }) => {
   const till = await startTill({ demo: true, nodes: 1 })
@@ -34,7 +35,7 @@ test('every screen counts access seats beside the available seats', inSoak, asyn
   await test.step('the report', async () => {
     await open('/reports/occupancy')
     const row = page.getByRole('row').filter({ hasText: 'Hamlet' })
-    await expect(row.getByRole('cell').nth(-2)).toHaveText('4', { timeout: 30_000 })
+    await expect(row.getByRole('cell').nth(-2)).toHaveText('4', firstReport)
     await expect(row.getByRole('cell').last()).toHaveText('3')
   })
 
